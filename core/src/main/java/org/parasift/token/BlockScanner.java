@@ -59,11 +59,19 @@ final class BlockScanner {
             long q = 0;
             long r = 0;
             long s = 0;
-            for (int i = base; i < base + 16; i++) {
-                p = p >>> 1 | scan[chars[i]];
-                q = q >>> 1 | scan[chars[i + 16]];
-                r = r >>> 1 | scan[chars[i + 32]];
-                s = s >>> 1 | scan[chars[i + 48]];
+            int rest = to - base;
+            if (rest <= 32) { // the end of every second paragraph: 4 % faster on ScriptsBench's texts
+                for (int i = base; i < base + 16; i++) {
+                    p = p >>> 1 | scan[chars[i]];
+                    q = q >>> 1 | scan[chars[i + 16]];
+                }
+            } else {
+                for (int i = base; i < base + 16; i++) {
+                    p = p >>> 1 | scan[chars[i]];
+                    q = q >>> 1 | scan[chars[i + 16]];
+                    r = r >>> 1 | scan[chars[i + 32]];
+                    s = s >>> 1 | scan[chars[i + 48]];
+                }
             }
             // Each has four masks of 16 chars; put together, they are four masks of 64.
             long evenAb = (p & HALF) | (r << 32);
@@ -75,36 +83,38 @@ final class BlockScanner {
             long c = (evenCd & QUARTERS) | (oddCd & QUARTERS) << 16;
             long d = (evenCd >>> 16 & QUARTERS) | (oddCd & ~QUARTERS);
 
-            int rest = to - base;
             long inside = rest < 64 ? (1L << rest) - 1 : -1;
-            long complex = a & b & c & inside;
             long blank = ~(a | b | c | d);
-            long word = (a | b) & ~c & inside;
-            long letter = word & ~b;
-            long digit = word & ~a;
-            long special = word & d; // letters of Hangul and Hebrew, and marks
-            long quotes = 0;
-            if (special != 0) {
+            long letter = a & ~c & inside;
+            long digit = b & ~c & inside;
+            long word = letter | digit;
+            long complex = 0;
+            long hangul = 0;
+            long otherLetters = 0;
+            // Few blocks have a connector, a mark, Hangul, Hebrew or a complex char.
+            if ((((a & b) | ((a | b) & d)) & inside) != 0) {
+                long special = word & d; // letters of Hangul and Hebrew, and marks
                 long hebrew = special & ~a;
-                letter |= special;
-                digit &= ~hebrew;
-                quotes = among(hebrew << 1 & hebrew >>> 1 & blank, chars, base, '"');
+                letter = (letter & ~b) | special;
+                digit &= ~(a | d);
+                long quotes = among(hebrew << 1 & hebrew >>> 1 & blank, chars, base, '"');
                 blank &= ~quotes;
-                // For the machine: a quote that joins without a letter behind it, a mark on no letter or on one that
-                // quotes join.
+                word |= quotes;
+                complex = a & b & c & inside;
+                // For the machine, too: a quote that joins without a letter behind it, a mark on no letter or on one
+                // that quotes join.
                 complex |= among(hebrew << 1 & ~(letter >>> 1) & inside, chars, base, '\'');
                 complex |= special & a & b & ~((letter & ~hebrew) << 1);
                 letter &= ~complex;
+                hangul = special & ~b;
+                otherLetters = letter & ~(special & a);
             }
-            long besideLetters = letter << 1 & letter >>> 1;
-            long besideDigits = digit << 1 & digit >>> 1;
-            long joining = quotes | (~(a | b) & ((c & besideLetters) | (d & besideDigits))); // don't, U.S, 3,000
+            long joining = ~(a | b) & ((c & between(letter)) | (d & between(digit))); // don't, U.S, 3,000
             if (hyphens) {
-                long besideWords = (letter | digit) << 1 & (letter | digit) >>> 1;
-                joining |= b & ~a & c & besideWords & ~besideDigits; // US-led, B-52, not 3-2
+                joining |= b & ~a & c & between(letter | digit) & ~between(digit); // US-led, B-52, not 3-2
             }
             if (accents) {
-                long apostrophes = a & ~b & c & besideLetters; // Iraq´s
+                long apostrophes = a & ~b & c & between(letter); // Iraq´s
                 for (long left = apostrophes; left != 0; left &= left - 1) {
                     chars[base + Long.numberOfTrailingZeros(left)] = '\''; // its folded form
                 }
@@ -141,8 +151,8 @@ final class BlockScanner {
                 kinds[i] = (letter & token) != 0 ? WORD : (digit & token) != 0 ? NUMBER : NONE; // 3rd, 3_000, __
                 none |= kinds[i] < 0;
             }
-            if ((special & ~b) != 0) {
-                findHangul(into, first, row, origin, special & ~b, letter & ~(special & a));
+            if (hangul != 0) {
+                findHangul(into, first, row, origin, hangul, otherLetters);
             }
             if (abbreviations && joining != 0) {
                 into.size = row;
@@ -158,6 +168,11 @@ final class BlockScanner {
         }
         into.size = row;
         return base;
+    }
+
+    /** The places that have such a char on both sides. */
+    private static long between(long chars) {
+        return chars << 1 & chars >>> 1;
     }
 
     /** Those of the places where a char stands. */
