@@ -4,16 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.profile.GCProfiler;
+import org.openjdk.jmh.results.BenchmarkResult;
+import org.openjdk.jmh.results.RunResult;
+import org.openjdk.jmh.results.format.ResultFormatFactory;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
+import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
@@ -28,7 +33,8 @@ import org.parasift.bench.text.BenchText;
  *
  * <p>The heap is fixed and touched before the run and the collector is a plain one: without that, errors of tokenizer
  * benchmarks reached 50 to 290 %. Five forks, because one virtual machine differs from the next by how it happened to
- * compile; few iterations, because inside one they differ little.
+ * compile; few iterations, because inside one they differ little. Benchmarks take turns, fork by fork: the speed of a
+ * shared machine drifts by a third within minutes, and that has to hit all of them alike.
  *
  * @param forks virtual machines a benchmark
  * @param warmups iterations thrown away, each {@code millis} long
@@ -55,7 +61,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                 Locale.ROOT,
                 "JMH throughput, %d fork%s, %d warm-up and %d measured iterations of %s s each, one thread",
                 forks,
-                forks == 1 ? "" : "s",
+                forks == 1 ? "" : "s in turns",
                 warmups,
                 iterations,
                 millis % 1000 == 0 ? Integer.toString(millis / 1000) : Double.toString(millis / 1000.0));
@@ -81,7 +87,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
             ChainedOptionsBuilder options = new OptionsBuilder()
                     .mode(Mode.Throughput)
                     .timeUnit(TimeUnit.SECONDS)
-                    .forks(forks)
+                    .forks(1)
                     .warmupIterations(warmups)
                     .warmupTime(TimeValue.milliseconds(millis))
                     .measurementIterations(iterations)
@@ -90,16 +96,30 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                     .jvmArgs(jvmArgs.toArray(new String[0]))
                     .addProfiler(GCProfiler.class)
                     .verbosity(talk ? VerboseMode.NORMAL : VerboseMode.SILENT)
-                    .shouldFailOnError(true)
-                    .resultFormat(ResultFormatType.JSON)
-                    .result(result.toString());
+                    .shouldFailOnError(true);
             includes.forEach(options::include);
-            new Runner(options.build()).run();
+            ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())
+                    .writeOut(inTurns(options.build()));
             return JmhResults.report(run, result);
         } catch (RunnerException e) {
             throw new BenchException("the run failed: " + e.getMessage(), e);
         } finally {
             Files.deleteIfExists(result);
         }
+    }
+
+    /** Runs one fork of every benchmark, then the next of each, and puts the forks of a benchmark together. */
+    private List<RunResult> inTurns(Options oneFork) throws RunnerException {
+        Map<String, List<BenchmarkResult>> byBenchmark = new LinkedHashMap<>();
+        for (int fork = 0; fork < forks; fork++) {
+            for (RunResult run : new Runner(oneFork).run()) {
+                byBenchmark
+                        .computeIfAbsent(run.getParams().id(), first -> new ArrayList<>())
+                        .addAll(run.getBenchmarkResults());
+            }
+        }
+        return byBenchmark.values().stream()
+                .map(all -> new RunResult(all.get(0).getParams(), all))
+                .toList();
     }
 }
