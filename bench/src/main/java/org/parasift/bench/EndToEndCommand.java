@@ -75,7 +75,7 @@ final class EndToEndCommand implements Callable<Integer> {
             split = ",",
             description =
                     "Only these: parasift, parasift2, fasttext, fasttext-default, fasttext-small, fasttext-quantized,"
-                            + " fasttext-own, tribuo."
+                            + " fasttext-own, tribuo, tribuo-words."
                             + " Default: all that are installed.")
     private List<String> systems = List.of();
 
@@ -91,6 +91,18 @@ final class EndToEndCommand implements Callable<Integer> {
             description = "How often each program labels the file. Default: ${DEFAULT-VALUE}.")
     private int runs = 5;
 
+    @Option(
+            names = "--train-mb",
+            paramLabel = "N",
+            description = "The rows to train on are repeated until they have N MB. Default: each row once.")
+    private int trainMegabytes;
+
+    @Option(
+            names = "--trainings",
+            paramLabel = "N",
+            description = "How often each program trains. Default: ${DEFAULT-VALUE}.")
+    private int trainings = 1;
+
     @Mixin
     private ComparisonOptions comparison = new ComparisonOptions();
 
@@ -101,17 +113,20 @@ final class EndToEndCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
         comparison.requireFactorOfOne();
-        if (megabytes < 1 || runs < 1 || pieces < 1) {
-            throw new ParameterException(spec.commandLine(), "--mb, --runs and --pieces: expected at least 1");
+        if (megabytes < 1 || runs < 1 || trainings < 1 || pieces < 1) {
+            throw new ParameterException(
+                    spec.commandLine(), "--mb, --runs, --trainings and --pieces: expected at least 1");
         }
         Report before = comparison.earlier();
-        List<LabelledText> train = data == null ? LabelledText.generated(10_000_000) : read(data);
-        List<LabelledText> texts = test == null ? train : read(test);
+        List<LabelledText> rows = data == null ? LabelledText.generated(10_000_000) : read(data);
+        List<LabelledText> train = LabelledText.repeated(rows, trainMegabytes * 1_000_000L);
+        List<LabelledText> texts = test == null ? rows : read(test);
         String input = String.format(
                 Locale.ROOT,
-                "trained on %s (%d rows%s); labelled %s, repeated to %d MB",
+                "trained on %s (%d rows in random order, %.0f MB%s); labelled %s, repeated to %d MB",
                 data == null ? "texts generated from the seeds" : name(data),
                 train.size(),
+                LabelledText.utf8Bytes(train) / 1e6,
                 pieces < Integer.MAX_VALUE ? ", pieces of at most " + pieces + " characters" : "",
                 test == null ? "the same rows" : name(test),
                 megabytes);
@@ -120,12 +135,13 @@ final class EndToEndCommand implements Callable<Integer> {
                 Reports.root(),
                 "as the launcher sets them; PARASIFT_JAVA_OPTS="
                         + System.getenv().getOrDefault("PARASIFT_JAVA_OPTS", ""),
-                "whole processes in turn, trained once, " + runs + " runs each; trainer " + trainer,
+                "whole processes in turn, " + trainings + " of training and " + runs + " of labelling each; trainer "
+                        + trainer,
                 input);
         EndToEnd all = EndToEnd.here(train, texts, megabytes * 1_000_000L, runs, Reports.root(), trainer);
         Report report = (fastText == null ? all : all.andFastText(fastText))
                 .only(systems)
-                .run(info, spec.commandLine().getErr()::println);
+                .run(info, trainings, spec.commandLine().getErr()::println);
         String stem = "endtoend" + (data == null ? "" : "-" + name(data).replaceFirst("\\.csv$", ""));
         Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal);
         return comparison.compare(before, report, terminal);

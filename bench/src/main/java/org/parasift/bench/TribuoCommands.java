@@ -10,10 +10,18 @@ import org.parasift.bench.model.TribuoPipeline;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.tribuo.Trainer;
+import org.tribuo.classification.Label;
 import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
+import org.tribuo.classification.liblinear.LinearClassificationType;
+import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
 import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
+import org.tribuo.transform.TransformTrainer;
+import org.tribuo.transform.TransformationMap;
+import org.tribuo.transform.transformations.IDFTransformation;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -23,11 +31,27 @@ import picocli.CommandLine.Spec;
 final class TribuoCommands {
     private TribuoCommands() {}
 
+    /** What both programs have to be told alike. */
+    static final class Features {
+        @Option(names = "--words-alone", description = "No word pairs.")
+        private boolean wordsAlone;
+
+        TribuoPipeline pipeline() {
+            return new TribuoPipeline(new UniversalTokenizer(), wordsAlone ? 1 : 2);
+        }
+    }
+
     /** Trains on labelled rows and writes a model file. */
     @Command(name = "tribuo-train", hidden = true, description = "Trains Tribuo's text pipeline, for endtoend.")
     static final class Train implements Callable<Integer> {
         @Option(names = "--trainer", description = "logistic or liblinear, as Tribuo sets them.")
         private String trainer = "logistic";
+
+        @Option(names = "--cost", description = "Of liblinear.")
+        private double cost = 1;
+
+        @Option(names = "--idf", description = "Weighs features by their inverse document frequency.")
+        private boolean idf;
 
         @Parameters(paramLabel = "TRAIN.csv")
         private Path rows = Path.of("");
@@ -35,15 +59,22 @@ final class TribuoCommands {
         @Parameters(paramLabel = "MODEL")
         private Path model = Path.of("");
 
+        @Mixin
+        private Features features = new Features();
+
         @Override
         public Integer call() throws IOException {
             List<LabelledText> texts = CorpusReader.readCsv(rows, CsvColumns.USUAL).counted().stream()
                     .map(example -> new LabelledText(example.label(), example.text()))
                     .toList();
-            boolean logistic = trainer.equals("logistic");
-            new TribuoPipeline(new UniversalTokenizer())
-                    .train(texts, logistic ? new LogisticRegressionTrainer() : new LibLinearClassificationTrainer())
-                    .serializeToFile(model);
+            Trainer<Label> fit = trainer.equals("logistic")
+                    ? new LogisticRegressionTrainer()
+                    : new LibLinearClassificationTrainer(
+                            new LinearClassificationType(LinearType.L2R_L2LOSS_SVC_DUAL), cost, 0.1);
+            if (idf) {
+                fit = new TransformTrainer<>(fit, new TransformationMap(List.of(new IDFTransformation())), false, true);
+            }
+            features.pipeline().train(texts, fit).serializeToFile(model);
             return 0;
         }
     }
@@ -60,9 +91,12 @@ final class TribuoCommands {
         @Parameters(paramLabel = "TEXTS")
         private Path texts = Path.of("");
 
+        @Mixin
+        private Features features = new Features();
+
         @Override
         public Integer call() throws IOException {
-            TribuoPipeline pipeline = new TribuoPipeline(new UniversalTokenizer());
+            TribuoPipeline pipeline = features.pipeline();
             var out = spec.commandLine().getOut();
             var trained = TribuoPipeline.load(model);
             try (Stream<String> lines = Files.lines(texts)) {

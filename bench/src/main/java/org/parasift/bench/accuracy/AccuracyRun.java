@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import org.parasift.bench.accuracy.TunedCompetitor.Peer;
+import org.parasift.bench.accuracy.TunedCompetitor.TextForm;
+import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Programs;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
@@ -23,15 +26,23 @@ import org.parasift.train.eval.Binomial;
 public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> competitors) {
     private static final String GRID = "liblinear(loss=svm,cost=0.3|1|3|10)";
 
-    private static final List<List<String>> FASTTEXT = Stream.of(
-                    "-lr 0.5 -epoch 5 -wordNgrams 2",
-                    "-lr 0.5 -epoch 25 -wordNgrams 1",
-                    "-lr 0.5 -epoch 25 -wordNgrams 2",
-                    "-lr 1.0 -epoch 25 -wordNgrams 1",
-                    "-lr 1.0 -epoch 25 -wordNgrams 2",
-                    "-lr 0.5 -epoch 10 -wordNgrams 1 -minn 3 -maxn 5")
-            .map(line -> List.of(line.split(" ", -1)))
-            .toList();
+    private static final List<String> FASTTEXT = List.of(
+            "-lr 0.5 -epoch 5 -wordNgrams 2",
+            "-lr 0.1 -epoch 10 -wordNgrams 1",
+            "-lr 0.5 -epoch 25 -wordNgrams 1",
+            "-lr 0.5 -epoch 25 -wordNgrams 2",
+            "-lr 1.0 -epoch 25 -wordNgrams 1",
+            "-lr 1.0 -epoch 25 -wordNgrams 2",
+            "-lr 0.5 -epoch 10 -wordNgrams 1 -minn 3 -maxn 5");
+
+    private static final List<String> TRIBUO = List.of(
+            "--trainer liblinear --cost 0.01",
+            "--trainer liblinear --cost 0.1",
+            "--trainer liblinear --cost 0.01 --words-alone",
+            "--trainer liblinear --cost 0.0001 --idf",
+            "--trainer liblinear --cost 0.001 --idf",
+            "--trainer liblinear --cost 0.01 --idf",
+            "--trainer logistic");
 
     private static final List<Integer> COMPACT = List.of(60_000, 120_000, 180_000);
 
@@ -51,11 +62,19 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
         Path launcher = root.resolve("parasift").toAbsolutePath();
         all.add(new TunedCompetitor.Parasift(launcher, quick ? "liblinear(loss=svm,cost=1)" : GRID, COMPACT));
         if (Programs.isInstalled("fasttext")) {
-            all.add(new TunedCompetitor.FastText(quick ? FASTTEXT.subList(0, 1) : FASTTEXT));
+            all.add(new Peer("fastText, usual", Competitor::fastText, TextForm.FASTTEXT, List.of("")));
+            all.add(new Peer(
+                    "fastText, best",
+                    Competitor::fastText,
+                    TextForm.FASTTEXT,
+                    quick ? FASTTEXT.subList(0, 1) : FASTTEXT));
         }
         if (Files.isRegularFile(jar)) {
-            all.add(new TunedCompetitor.Tribuo(jar.toAbsolutePath(), "logistic"));
-            all.add(new TunedCompetitor.Tribuo(jar.toAbsolutePath(), "liblinear"));
+            Function<List<String>, Competitor> tribuo = settings -> Competitor.tribuo(jar.toAbsolutePath(), settings);
+            for (String trainer : List.of("logistic", "liblinear")) {
+                all.add(new Peer("Tribuo, " + trainer, tribuo, TextForm.UNCHANGED, List.of("--trainer " + trainer)));
+            }
+            all.add(new Peer("Tribuo, best", tribuo, TextForm.LOWER_CASE, quick ? TRIBUO.subList(0, 1) : TRIBUO));
         }
         return new AccuracyRun(data, sets, all);
     }
@@ -99,7 +118,7 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
                     rows));
         }
         String input =
-                "settings are chosen on training rows only; intervals of 95 % by Clopper and Pearson; CPU s: of training,"
+                "settings are chosen on training rows only, which peers get in random order; intervals of 95 % by Clopper and Pearson; CPU s: of training,"
                         + " what was tried to choose settings included; points lost against the model with all features in floats";
         return new ScoreReport("accuracy", "How often words tell the label", tables, hashes, input);
     }

@@ -1,14 +1,13 @@
 package org.parasift.bench.accuracy;
 
-import java.io.BufferedWriter;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.parasift.bench.process.Competitor;
+import org.parasift.bench.text.LabelledText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
@@ -45,14 +44,10 @@ record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
         return SPACE.matcher(text).replaceAll(" ").strip();
     }
 
-    /** Writes rows, a text a line, its label before it if wanted. */
-    static Path write(List<Example> rows, boolean labelled, UnaryOperator<String> form, Path file) throws IOException {
-        try (BufferedWriter lines = Files.newBufferedWriter(file)) {
-            for (Example row : rows) {
-                String label = labelled ? Competitor.LABEL_PREFIX + Competitor.oneWord(row.label()) + " " : "";
-                lines.write(label + form.apply(row.text()) + "\n");
-            }
-        }
-        return file;
+    /** Rows to learn from, in random order, their texts in the form that a program wants. */
+    static List<LabelledText> forTraining(List<Example> rows, UnaryOperator<String> form) {
+        return LabelledText.shuffled(rows.stream()
+                .map(row -> new LabelledText(Competitor.oneWord(row.label()), form.apply(row.text())))
+                .toList());
     }
 }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Competitor.Inputs;
 import org.parasift.bench.process.ProcessRun;
@@ -35,28 +35,6 @@ sealed interface TunedCompetitor {
      * @param modelBytes size of the model's file
      */
     record Result(String who, String settings, String chosen, int right, double cpuSeconds, long modelBytes) {}
-
-    /** What a program got right, what its training took, and the size of its model. */
-    record Answers(int right, double cpuSeconds, long modelBytes) {}
-
-    /**
-     * Trains a program on a file of rows and has it answer others.
-     *
-     * @param form how the program wants a text
-     */
-    private static Answers ask(
-            Competitor program, Path folder, Path trainFile, List<Example> rows, UnaryOperator<String> form)
-            throws IOException {
-        Path texts = TextDataset.write(rows, false, form, folder.resolve("asked.txt"));
-        Inputs inputs = new Inputs(folder, trainFile, trainFile, texts);
-        Path printed = folder.resolve("printed");
-        double seconds = ProcessRun.of(program.train().apply(inputs), printed).cpuSeconds();
-        ProcessRun.of(program.predict().apply(inputs), printed);
-        int right = program.right(
-                printed,
-                rows.stream().map(row -> Competitor.oneWord(row.label())).toList());
-        return new Answers(right, seconds, Files.size(program.model(inputs)));
-    }
 
     /**
      * {@code parasift train} with the settings of a grid, as {@code --trainer} takes it, and smaller models of the same
@@ -108,78 +86,86 @@ sealed interface TunedCompetitor {
         }
     }
 
-    /**
-     * {@code fasttext supervised}: settings are tried without a fifth of the training rows, and the best are trained
-     * with all of them.
-     */
-    record FastText(List<List<String>> grid) implements TunedCompetitor {
-        @Override
-        public String name() {
-            return "fastText";
+    /** How a peer is given its texts. */
+    enum TextForm {
+        UNCHANGED("texts unchanged"),
+        LOWER_CASE("lower case"),
+        FASTTEXT("lower case, punctuation apart");
+
+        private final String description;
+
+        TextForm(String description) {
+            this.description = description;
         }
+
+        String of(String text) {
+            return switch (this) {
+                case UNCHANGED -> TextDataset.oneLine(text);
+                case LOWER_CASE -> TextDataset.oneLine(text.toLowerCase(Locale.ROOT));
+                case FASTTEXT -> TextDataset.forFastText(text) + " ."; // a text without a known word would get no line
+            };
+        }
+    }
+
+    /**
+     * Another program. Of several settings each is tried without a fifth of the training rows, and the best is trained with all.
+     *
+     * @param program with some options
+     * @param grid options, separated by blanks; empty for the program's defaults
+     */
+    record Peer(String name, Function<List<String>, Competitor> program, TextForm form, List<String> grid)
+            implements TunedCompetitor {
+        /** What a program got right, what its training took, and the size of its model. */
+        private record Answers(int right, double cpuSeconds, long modelBytes) {}
 
         @Override
         public List<Result> run(TextDataset texts, Path folder, Consumer<String> say) throws IOException {
-            Split split = texts.fifths();
-            Path fifths =
-                    TextDataset.write(split.train(0), true, TextDataset::forFastText, folder.resolve("fifths.txt"));
-            List<String> best = grid.get(0);
-            int most = -1;
+            String best = grid.get(0);
             double seconds = 0;
-            for (List<String> settings : grid) {
-                Answers answers = ask(Competitor.fastText(settings), folder, fifths, split.test(0), FastText::form);
-                seconds += answers.cpuSeconds;
-                say.accept(String.format(
-                        Locale.ROOT,
-                        "%s: fasttext %s: %.4f of the fifth held out",
-                        texts.name(),
-                        String.join(" ", settings),
-                        (double) answers.right / split.test(0).size()));
-                if (answers.right > most) {
-                    most = answers.right;
-                    best = settings;
+            if (grid.size() > 1) {
+                Split split = texts.fifths();
+                int most = -1;
+                for (String settings : grid) {
+                    Answers answers = ask(settings, folder, split.train(0), split.test(0));
+                    seconds += answers.cpuSeconds;
+                    say.accept(String.format(
+                            Locale.ROOT,
+                            "%s: %s %s: %.4f of the fifth held out",
+                            texts.name(),
+                            name,
+                            settings,
+                            (double) answers.right / split.test(0).size()));
+                    if (answers.right > most) {
+                        most = answers.right;
+                        best = settings;
+                    }
                 }
             }
-            Path all = TextDataset.write(
-                    texts.train().counted(), true, TextDataset::forFastText, folder.resolve("all.txt"));
             Answers answers =
-                    ask(Competitor.fastText(best), folder, all, texts.test().counted(), FastText::form);
+                    ask(best, folder, texts.train().counted(), texts.test().counted());
             return List.of(new Result(
-                    name(),
-                    String.join(" ", best) + ", lower case, punctuation apart",
-                    grid.size() + " settings on a fifth of the training rows",
+                    name,
+                    (best.isEmpty() ? "its defaults" : best) + "; " + form.description,
+                    grid.size() > 1 ? grid.size() + " settings on a fifth of the training rows" : "nothing chosen",
                     answers.right,
                     seconds + answers.cpuSeconds,
                     answers.modelBytes));
         }
 
-        /** A text without a word of it would get no line at all. */
-        private static String form(String text) {
-            return TextDataset.forFastText(text) + " .";
-        }
-    }
-
-    /**
-     * Tribuo's text pipeline (words and word pairs of its UniversalTokenizer) and a trainer of its own, {@code
-     * logistic} or {@code liblinear}, with the settings that it has when none are given.
-     */
-    record Tribuo(Path jar, String trainer) implements TunedCompetitor {
-        @Override
-        public String name() {
-            return "Tribuo, " + trainer;
-        }
-
-        @Override
-        public List<Result> run(TextDataset texts, Path folder, Consumer<String> say) throws IOException {
-            say.accept(texts.name() + ": Tribuo " + trainer);
-            Answers answers = ask(
-                    Competitor.tribuo(jar, trainer),
-                    folder,
-                    texts.trainFile(),
-                    texts.test().counted(),
-                    TextDataset::oneLine);
-            return List.of(new Result(
-                    name(), "its defaults", "nothing chosen", answers.right, answers.cpuSeconds, answers.modelBytes));
+        /** Trains on some rows and answers others. */
+        private Answers ask(String settings, Path folder, List<Example> train, List<Example> asked) throws IOException {
+            Competitor set = program.apply(settings.isEmpty() ? List.of() : List.of(settings.split(" ", -1)));
+            Inputs inputs = Inputs.write(folder, TextDataset.forTraining(train, form::of));
+            Files.write(
+                    inputs.texts(),
+                    asked.stream().map(row -> form.of(row.text())).toList());
+            Path printed = folder.resolve("printed");
+            double seconds = ProcessRun.of(set.train().apply(inputs), printed).cpuSeconds();
+            ProcessRun.of(set.predict().apply(inputs), printed);
+            int right = set.right(
+                    printed,
+                    asked.stream().map(row -> Competitor.oneWord(row.label())).toList());
+            return new Answers(right, seconds, Files.size(set.model(inputs)));
         }
     }
 }

@@ -43,8 +43,13 @@ public final class TribuoPipeline {
 
     /** A pipeline over a tokenizer, for one thread. */
     public TribuoPipeline(Tokenizer tokenizer) {
+        this(tokenizer, 2);
+    }
+
+    /** The same with runs of up to so many words. */
+    public TribuoPipeline(Tokenizer tokenizer, int words) {
         SILENCED.forEach(logger -> logger.setLevel(Level.SEVERE));
-        extractor = new TextFeatureExtractorImpl<>(new BasicPipeline(tokenizer, 2));
+        extractor = new TextFeatureExtractorImpl<>(new BasicPipeline(tokenizer, words));
     }
 
     public Example<Label> extract(String text) {

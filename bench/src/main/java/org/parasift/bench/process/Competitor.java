@@ -1,5 +1,6 @@
 package org.parasift.bench.process;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,10 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import org.parasift.bench.text.LabelledText;
 
 /**
  * A text classifier as its users run it: a program that trains on a file of its own form and prints a label for each line of
- * another. All use words and word pairs, but for one.
+ * another. All use words and word pairs, unless their label says otherwise.
  *
  * @param name stable name
  * @param label name for people
@@ -41,11 +43,33 @@ public record Competitor(
      */
     private static final List<String> FASTTEXT_SMALL = List.of("-bucket", "200000", "-dim", "10");
 
+    /** The setting with which Tribuo labels fastest: no word pairs. Its model file does not keep it. */
+    private static final String TRIBUO_WORDS = "--words-alone";
+
     /**
      * What all are given: a folder for models, rows to train on as CSV and as fastText wants them, and texts to label,
      * one a line.
      */
     public record Inputs(Path folder, Path csv, Path fastText, Path texts) {
+        /** The usual files of a folder, with the rows to train on written in both forms; texts are one line each. */
+        public static Inputs write(Path folder, List<LabelledText> rows) throws IOException {
+            Inputs inputs = new Inputs(
+                    folder, folder.resolve("train.csv"), folder.resolve("train.txt"), folder.resolve("texts.txt"));
+            try (BufferedWriter csv = Files.newBufferedWriter(inputs.csv);
+                    BufferedWriter lines = Files.newBufferedWriter(inputs.fastText)) {
+                csv.write("label,text\n");
+                for (LabelledText row : rows) {
+                    csv.write(quoted(row.label()) + "," + quoted(row.text()) + "\n");
+                    lines.write(LABEL_PREFIX + row.label() + " " + row.text() + "\n");
+                }
+            }
+            return inputs;
+        }
+
+        private static String quoted(String field) {
+            return "\"" + field.replace("\"", "\"\"") + "\"";
+        }
+
         private String file(String name) {
             return folder.resolve(name).toString();
         }
@@ -158,18 +182,31 @@ public record Competitor(
      * logistic} or {@code liblinear} and Tribuo's own settings.
      */
     public static Competitor tribuo(Path jar, String trainer) {
-        String model = "tribuo.model";
+        return tribuo(jar, List.of("--trainer", trainer));
+    }
+
+    /** The same with any options of {@code tribuo-train}. */
+    public static Competitor tribuo(Path jar, List<String> settings) {
+        return tribuo(jar, "tribuo", "", settings);
+    }
+
+    private static Competitor tribuo(Path jar, String name, String variant, List<String> settings) {
+        String model = name + ".model";
         return new Competitor(
-                "tribuo",
-                "Tribuo text pipeline",
-                "Tribuo text pipeline, logistic regression, 5 epochs",
+                name,
+                "Tribuo text pipeline" + variant,
+                "Tribuo text pipeline, " + String.join(" ", settings),
                 false,
                 true,
                 model,
-                in -> Programs.ofJar(
-                        jar, "tribuo-train", "--trainer", trainer, in.csv().toString(), in.file(model)),
-                in -> Programs.ofJar(
-                        jar, "tribuo-predict", in.file(model), in.texts().toString()));
+                in -> command(Programs.ofJar(jar, "tribuo-train", in.csv().toString(), in.file(model)), settings),
+                in -> command(
+                        Programs.ofJar(
+                                jar,
+                                "tribuo-predict",
+                                in.file(model),
+                                in.texts().toString()),
+                        settings.stream().filter(TRIBUO_WORDS::equals).toList()));
     }
 
     private static List<String> command(List<String> first, List<String> then) {
@@ -193,6 +230,11 @@ public record Competitor(
         Path jar = Path.of(System.getProperty("java.class.path"));
         if (jar.toString().toLowerCase(Locale.ROOT).endsWith(".jar") && Files.isRegularFile(jar)) {
             all.add(tribuo(jar.toAbsolutePath(), "logistic"));
+            all.add(tribuo(
+                    jar.toAbsolutePath(),
+                    "tribuo-words",
+                    ", words alone",
+                    List.of("--trainer", "logistic", TRIBUO_WORDS)));
         }
         return all;
     }

@@ -58,35 +58,45 @@ public record EndToEnd(
         return new EndToEnd(train, test, bytes, pairs, some);
     }
 
+    /** Trains once, labels, and measures. */
+    public Report run(RunInfo info, Consumer<String> say) throws IOException {
+        return run(info, 1, say);
+    }
+
     /**
      * Trains, labels, and measures.
      *
+     * @param trainings how often each trains
      * @param say is told what is going on
      * @throws IOException if a program fails or does not give one label a text
      */
-    public Report run(RunInfo info, Consumer<String> say) throws IOException {
+    public Report run(RunInfo info, int trainings, Consumer<String> say) throws IOException {
         Path folder = Files.createTempDirectory("parasift-bench");
         try {
-            return run(info, folder, say);
+            return run(info, trainings, folder, say);
         } finally {
             Programs.delete(folder);
         }
     }
 
-    private Report run(RunInfo info, Path folder, Consumer<String> say) throws IOException {
-        Competitor.Inputs inputs = new Competitor.Inputs(
-                folder, folder.resolve("train.csv"), folder.resolve("train.txt"), folder.resolve("texts.txt"));
-        writeTraining(inputs);
+    private Report run(RunInfo info, int trainings, Path folder, Consumer<String> say) throws IOException {
+        Competitor.Inputs inputs = Competitor.Inputs.write(folder, LabelledText.shuffled(train));
         List<String> expected = writeTexts(inputs.texts());
         ArrayNode raw = JsonNodeFactory.instance.arrayNode();
         List<Measurement> measurements = new ArrayList<>();
-        for (Competitor competitor : competitors) {
-            if (!competitor.trains()) {
-                continue;
+        List<Competitor> training =
+                competitors.stream().filter(Competitor::trains).toList();
+        Map<String, List<ProcessRun>> trained = new HashMap<>();
+        for (int round = 1; round <= trainings; round++) {
+            for (Competitor competitor : training) {
+                say.accept(competitor.name() + ": train, " + round + " of " + trainings);
+                ProcessRun run = ProcessRun.of(competitor.train().apply(inputs), folder.resolve("printed"));
+                note(raw, competitor, "train", run);
+                trained.computeIfAbsent(competitor.name(), k -> new ArrayList<>())
+                        .add(run);
             }
-            say.accept(competitor.name() + ": train");
-            ProcessRun run = ProcessRun.of(competitor.train().apply(inputs), folder.resolve("printed"));
-            note(raw, competitor, "train", run);
+        }
+        for (Competitor competitor : training) {
             measurements.add(measurement(
                     "EndToEnd train",
                     "How long from a file of labelled rows to a model file?",
@@ -94,7 +104,7 @@ public record EndToEnd(
                     competitor.trainLabel(),
                     LabelledText.utf8Bytes(train),
                     train.size(),
-                    List.of(run),
+                    trained.getOrDefault(competitor.name(), List.of()),
                     Map.of("model MB", megabytes(Files.size(competitor.model(inputs))))));
         }
         Map<String, List<ProcessRun>> runs = new HashMap<>();
@@ -172,17 +182,6 @@ public record EndToEnd(
                 .put("peakBytes", run.peakBytes());
     }
 
-    private void writeTraining(Competitor.Inputs inputs) throws IOException {
-        try (BufferedWriter csv = Files.newBufferedWriter(inputs.csv());
-                BufferedWriter lines = Files.newBufferedWriter(inputs.fastText())) {
-            csv.write("label,text\n");
-            for (LabelledText row : train) {
-                csv.write(quoted(row.label()) + "," + quoted(row.text()) + "\n");
-                lines.write(Competitor.LABEL_PREFIX + row.label() + " " + row.text() + "\n");
-            }
-        }
-    }
-
     /** Writes the texts again and again until there are enough bytes; returns their labels. */
     private List<String> writeTexts(Path file) throws IOException {
         List<String> labels = new ArrayList<>();
@@ -209,10 +208,6 @@ public record EndToEnd(
                                 .strip()))
                 .filter(row -> row.text().codePoints().anyMatch(Character::isLetterOrDigit))
                 .toList();
-    }
-
-    private static String quoted(String field) {
-        return "\"" + field.replace("\"", "\"\"") + "\"";
     }
 
     private static String megabytes(long bytes) {

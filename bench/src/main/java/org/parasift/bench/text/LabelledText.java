@@ -1,7 +1,9 @@
 package org.parasift.bench.text;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
@@ -43,6 +45,24 @@ public record LabelledText(String label, String text) {
             pieces.add(new LabelledText(label, text.substring(from, end)));
         }
         return pieces;
+    }
+
+    /** The same in random order, always the same one. fastText learns in the order of its file, and badly from sorted labels. */
+    public static List<LabelledText> shuffled(List<LabelledText> texts) {
+        List<LabelledText> shuffled = new ArrayList<>(texts);
+        Collections.shuffle(shuffled, new Random(BenchText.SEED));
+        return shuffled;
+    }
+
+    /** All texts, and again from the first one until they have so many bytes. */
+    public static List<LabelledText> repeated(List<LabelledText> texts, long bytes) {
+        List<LabelledText> all = new ArrayList<>(texts);
+        for (long size = utf8Bytes(texts); size > 0 && size < bytes; ) {
+            LabelledText next = texts.get(all.size() % texts.size());
+            all.add(next);
+            size += BenchText.utf8Bytes(next.text());
+        }
+        return all;
     }
 
     public static long utf8Bytes(List<LabelledText> texts) {

@@ -11,10 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.TableValue;
+import org.parasift.bench.text.LabelledText;
+import org.parasift.train.corpus.Example;
 
 class AccuracyRunTest {
     @TempDir
@@ -62,9 +66,10 @@ class AccuracyRunTest {
         write("t-train.csv", 2);
         write("t-test.csv", 2);
         TextDataset texts = TextDataset.read(folder, "t");
-        Path file =
-                TextDataset.write(texts.train().counted(), true, TextDataset::forFastText, folder.resolve("ft.txt"));
-        assertThat(Files.readAllLines(file).get(0)).isEqualTo("__label__a-0 it ' s word0 , again .");
+        Path file = Competitor.Inputs.write(
+                        folder, TextDataset.forTraining(texts.train().counted(), TextDataset::forFastText))
+                .fastText();
+        assertThat(Files.readAllLines(file)).hasSize(2).contains("__label__a-0 it ' s word0 , again .");
         assertThat(TextDataset.oneLine("One\u00A0 two\r\nthree ")).isEqualTo("One two three");
         Competitor program = Competitor.tribuo(folder, "logistic");
         Path printed = Files.writeString(folder.resolve("printed"), "a 0\n__label__a-0\n");
@@ -73,6 +78,50 @@ class AccuracyRunTest {
         assertThatThrownBy(() -> program.right(printed, List.of("a-0")))
                 .isInstanceOf(IOException.class)
                 .hasMessage("tribuo gave 2 labels for 1 texts");
+    }
+
+    @Test
+    void peersLearnFromRowsInRandomOrderThoughTheFileIsSortedByLabel() throws IOException {
+        Files.writeString(folder.resolve("t-train.csv"), "label,text\n" + "a,One\n".repeat(50) + "b,Two\n".repeat(50));
+        write("t-test.csv", 2);
+        List<Example> rows = TextDataset.read(folder, "t").train().counted();
+        List<LabelledText> given = TextDataset.forTraining(rows, text -> text);
+        assertThat(given).hasSize(100).isEqualTo(TextDataset.forTraining(rows, text -> text));
+        assertThat(given.subList(0, 50))
+                .filteredOn(row -> row.label().equals("a"))
+                .hasSizeBetween(15, 35);
+    }
+
+    /** The program answers with its setting: "a" is right on most training rows, "b" on all test rows. */
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void settingsOfAPeerAreChosenWithoutTheTestRows() throws IOException {
+        StringBuilder csv = new StringBuilder("label,text\n");
+        for (int i = 0; i < 100; i++) {
+            csv.append(i % 10 == 0 ? "b" : "a").append(",word").append(i).append('\n');
+        }
+        Files.writeString(folder.resolve("t-train.csv"), csv);
+        Files.writeString(folder.resolve("t-test.csv"), "label,text\nb,one\nb,two\n");
+        var peer = new TunedCompetitor.Peer(
+                "constant",
+                settings -> new Competitor(
+                        "constant",
+                        "",
+                        "",
+                        false,
+                        true,
+                        "train.csv",
+                        in -> List.of("true"),
+                        in -> List.of(
+                                "sed",
+                                "s/.*/" + settings.get(0) + "/",
+                                in.texts().toString())),
+                TunedCompetitor.TextForm.UNCHANGED,
+                List.of("b", "a"));
+        TunedCompetitor.Result result =
+                peer.run(TextDataset.read(folder, "t"), folder, what -> {}).get(0);
+        assertThat(result.settings()).startsWith("a;");
+        assertThat(result.right()).isZero();
     }
 
     @Test

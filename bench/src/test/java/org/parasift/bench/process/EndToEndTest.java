@@ -41,15 +41,15 @@ class EndToEndTest {
     private Path folder = Path.of("");
 
     @Test
-    void everySystemTrainsOnceAndLabelsEveryTextAsOftenAsAsked() throws Exception {
-        Report report = endToEnd(PROGRAM, 3).run(info(), what -> {});
+    void everySystemTrainsAndLabelsEveryTextAsOftenAsAsked() throws Exception {
+        Report report = endToEnd(PROGRAM, 3).run(info(), 2, what -> {});
         assertThat(report.measurements())
                 .extracting(Measurement::key)
                 .containsExactly("EndToEnd train.parasift", "EndToEnd predict.parasift");
         Measurement predict = report.measurements().get(1);
         assertThat(predict.low()).isLessThanOrEqualTo(predict.value());
         assertThat(predict.more()).containsEntry("right", "0.5000");
-        assertThat(report.raw()).hasSize(4);
+        assertThat(report.raw()).hasSize(5);
         assertThat(report.measurements().get(0).more()).containsKeys("model MB", "peak MB", "seconds");
     }
 
@@ -59,6 +59,14 @@ class EndToEndTest {
         assertThat(run.train())
                 .containsExactly(
                         new LabelledText("world-news", "Two lines, quoted"), new LabelledText("sport", "A match"));
+    }
+
+    @Test
+    void rowsAreRepeatedToASizeAndNeverLeftOut() {
+        assertThat(LabelledText.repeated(ROWS, 1)).isEqualTo(ROWS);
+        assertThat(LabelledText.repeated(ROWS, 2 * LabelledText.utf8Bytes(ROWS) + 1))
+                .hasSize(7)
+                .endsWith(ROWS.get(2), ROWS.get(0));
     }
 
     @Test
