@@ -57,6 +57,9 @@ public final class PlattScaling {
             double descent = g1 * stepSlope + g2 * stepIntercept;
             double size = 1;
             while (size >= 1e-10) {
+                if (slope + size * stepSlope == slope && intercept + size * stepIntercept == intercept) {
+                    return new double[] {slope, intercept}; // nor does any smaller step move the line
+                }
                 double newLoss =
                         loss(margin, truth, high, low, slope + size * stepSlope, intercept + size * stepIntercept);
                 if (newLoss < loss + 1e-4 * size * descent) {

@@ -29,13 +29,13 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 /** Our trainers against Tribuo's own, over the same rows in Tribuo's data set. */
 class LinearTrainerTest {
     @ParameterizedTest
-    @ValueSource(ints = {2, 5})
+    @ValueSource(ints = {2, 5, 9})
     void logisticTakesTribuosSteps(int labels) {
         same(rows(labels), new TrainerSpec.Logistic(4, 0.7, 0.1), logistic());
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {2, 5})
+    @ValueSource(ints = {2, 5, 9})
     void weightsOfRowsScaleTribuosSteps(int labels) {
         FeatureMatrix rows = rows(labels);
         float[] weights = new float[rows.size()];

@@ -1,0 +1,12 @@
+package org.parasift.train.fit;
+
+/**
+ * The weights and the steps of {@link LogisticTrainer}. A step gathers the weights of a row's columns in arrays, computes them in one loop
+ * that the compiler vectorizes, and writes them back. The bias is the column after the last.
+ */
+interface Descent {
+    void step(int row, int truth);
+
+    /** Copies a column's weights of all labels. */
+    void copy(int column, double[] into, int at);
+}
