@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.ExtractedRows;
@@ -66,7 +66,7 @@ public record Choice(List<Tried> tried, Candidate best) {
                     .stream()
                     .flatMap(List::stream)
                     .toList();
-            Scores scores = Evaluation.of(corpus.labels(), corpus, predictions).scores();
+            Scores scores = Scores.of(corpus.labels(), predictions, settings.seed(), Intervals.NONE);
             tried.add(new Tried(candidate, scores.accuracy(), scores.macroF1()));
         }
         Tried best = tried.stream()

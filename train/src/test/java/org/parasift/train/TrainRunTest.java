@@ -21,6 +21,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Intervals;
 import org.parasift.train.fit.TrainerSpec;
 
 class TrainRunTest {
@@ -149,9 +150,16 @@ class TrainRunTest {
         assertThat(evaluation.leaked()).hasSize(5);
         assertThat(evaluation.scored()).isEqualTo(99);
         Evaluation quick = Evaluation.judged(
-                        ParagraphClassifier.load(result.modelFile()), CorpusReader.readSeeds(SEEDS), false)
+                        ParagraphClassifier.load(result.modelFile()),
+                        CorpusReader.readSeeds(SEEDS),
+                        Intervals.OF_COUNTS)
                 .evaluation();
-        assertThat(quick.scores()).isEqualTo(evaluation.scores());
+        assertThat(quick.scores())
+                .usingRecursiveComparison()
+                .ignoringFields("intervals")
+                .isEqualTo(evaluation.scores());
+        assertThat(evaluation.scores().intervals())
+                .containsAllEntriesOf(quick.scores().intervals());
         assertThat(quick.baselines().values()).hasSize(3).allSatisfy(rule -> assertThat(rule.intervals())
                 .isEmpty());
     }

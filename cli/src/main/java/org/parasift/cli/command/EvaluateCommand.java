@@ -11,6 +11,7 @@ import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Intervals;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.Report;
 import picocli.CommandLine.Command;
@@ -49,7 +50,8 @@ final class EvaluateCommand extends Verb {
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         Corpus corpus =
                 columns.read(console, data).spelledLike(classifier.model().labels());
-        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, json.isWanted());
+        Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
+        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = judged.evaluation();
         if (report.instead()) {
             console.say(text(corpus, evaluation).stripTrailing());

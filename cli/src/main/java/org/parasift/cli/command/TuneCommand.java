@@ -18,6 +18,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.eval.Tuning;
@@ -126,7 +127,7 @@ final class TuneCommand extends Verb {
         }
         Corpus corpus = columns.read(console, data).spelledLike(old.labels());
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
-        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, false);
+        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, Intervals.NONE);
         Evaluation evaluation = judged.evaluation();
         List<Prediction> predictions = judged.predictions();
         List<String> found = predictions.stream()

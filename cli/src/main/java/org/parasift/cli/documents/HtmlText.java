@@ -1,6 +1,7 @@
 package org.parasift.cli.documents;
 
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.Document;
@@ -54,10 +55,23 @@ public final class HtmlText {
      * editors of web sites store it, line ends separate them.
      */
     public static String ofValue(String value) {
-        if (value.indexOf('<') < 0 || !TAG.matcher(value).find()) {
+        if (!hasTag(value)) {
             return value;
         }
         return of(BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>");
+    }
+
+    /** The pattern is tried where a tag can begin only: a search would try it at every char. */
+    private static boolean hasTag(String value) {
+        int at = value.indexOf('<');
+        if (at < 0) {
+            return false;
+        }
+        Matcher tag = TAG.matcher(value);
+        while (at >= 0 && !tag.region(at, value.length()).lookingAt()) {
+            at = value.indexOf('<', at + 1);
+        }
+        return at >= 0;
     }
 
     /** Whether every element may be closed in its own tag, as in XML and unlike HTML. */

@@ -29,7 +29,8 @@ public record Example(Article article, int paragraph, String label, String kind,
 
     /** The same paragraph with another label. */
     public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
-        return new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line);
+        boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
+        return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line);
     }
 
     /** The same from another site. */

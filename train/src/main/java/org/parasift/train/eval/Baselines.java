@@ -79,9 +79,11 @@ public enum Baselines {
 
     private static List<Prediction> answers(List<String> labels, List<Example> rows, Function<Example, String> rule) {
         Map<String, List<Double>> certain = labels.stream()
-                .collect(Collectors.toMap(label -> label, label -> labels.stream()
-                        .map(each -> each.equals(label) ? 1.0 : 0.0)
-                        .toList()));
+                .collect(Collectors.toMap(
+                        label -> label,
+                        label -> List.copyOf(labels.stream()
+                                .map(each -> each.equals(label) ? 1.0 : 0.0)
+                                .toList())));
         return rows.stream()
                 .map(row -> {
                     String label = rule.apply(row);

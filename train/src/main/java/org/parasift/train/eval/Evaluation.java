@@ -2,6 +2,7 @@ package org.parasift.train.eval;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
@@ -68,7 +68,7 @@ public record Evaluation(
      * @param predictions in any order
      */
     public static Evaluation of(List<String> labels, Corpus corpus, List<Prediction> predictions) {
-        return of(labels, corpus, predictions, List.of(), Optional.empty(), true);
+        return of(labels, corpus, predictions, List.of(), Optional.empty(), Intervals.ALL);
     }
 
     private static Evaluation of(
@@ -77,12 +77,13 @@ public record Evaluation(
             List<Prediction> predictions,
             List<String> leaked,
             Optional<DecisionPolicy> policy,
-            boolean ruleIntervals) {
+            Intervals intervals) {
         List<Example> rows = predictions.stream().map(Prediction::example).toList();
         TreeMap<String, Scores> baselines = new TreeMap<>();
+        Intervals ofRules = intervals == Intervals.ALL ? intervals : Intervals.NONE;
         Baselines.predictions(labels, rows)
-                .forEach((name, guesses) -> baselines.put(name, Scores.of(labels, guesses, SEED, ruleIntervals)));
-        Scores scores = Scores.of(labels, predictions, SEED);
+                .forEach((name, guesses) -> baselines.put(name, Scores.of(labels, guesses, SEED, ofRules)));
+        Scores scores = Scores.of(labels, predictions, SEED, intervals);
         return new Evaluation(
                 scores,
                 corpus.articles().size(),
@@ -90,16 +91,22 @@ public record Evaluation(
                 predictions.size(),
                 leaked,
                 baselines,
-                policy.flatMap(thresholds -> decided(labels, predictions, scores, thresholds)));
+                policy.flatMap(thresholds -> decided(labels, predictions, scores, thresholds, intervals)));
     }
 
     private static Optional<Decided> decided(
-            List<String> labels, List<Prediction> predictions, Scores scores, DecisionPolicy policy) {
+            List<String> labels,
+            List<Prediction> predictions,
+            Scores scores,
+            DecisionPolicy policy,
+            Intervals intervals) {
         List<Prediction> decided =
                 predictions.stream().map(row -> row.decided(labels, policy)).toList();
         return Decisions.of(labels, predictions, policy)
                 .map(counts -> new Decided(
-                        policy, counts, decided.equals(predictions) ? scores : Scores.of(labels, decided, SEED)));
+                        policy,
+                        counts,
+                        decided.equals(predictions) ? scores : Scores.of(labels, decided, SEED, intervals)));
     }
 
     /**
@@ -120,15 +127,11 @@ public record Evaluation(
 
     /** As {@link #of(ParagraphClassifier, Corpus)}, with the predictions, for they take most of the time. */
     public static Judged judged(ParagraphClassifier classifier, Corpus data) {
-        return judged(classifier, data, true);
+        return judged(classifier, data, Intervals.ALL);
     }
 
-    /**
-     * The same.
-     *
-     * @param ruleIntervals whether the scores of the simple rules have intervals, too, which only {@link #toJson} tells
-     */
-    public static Judged judged(ParagraphClassifier classifier, Corpus data, boolean ruleIntervals) {
+    /** The same with some intervals only; {@link #toJson} needs all. */
+    public static Judged judged(ParagraphClassifier classifier, Corpus data, Intervals intervals) {
         List<String> labels = classifier.model().labels();
         Corpus corpus = data.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
@@ -139,7 +142,7 @@ public record Evaluation(
         List<String> leaked = leaked(classifier, corpus);
         List<Prediction> predictions = predictions(classifier, labels, unseen(corpus, leaked));
         DecisionPolicy policy = classifier.model().policy();
-        return new Judged(of(labels, corpus, predictions, leaked, Optional.of(policy), ruleIntervals), predictions);
+        return new Judged(of(labels, corpus, predictions, leaked, Optional.of(policy), intervals), predictions);
     }
 
     /** The same rows with other predictions for them, as those that follow from thresholds. */
@@ -197,23 +200,26 @@ public record Evaluation(
         return IntStream.range(0, starts.length)
                 .parallel()
                 .mapToObj(a -> rows.subList(starts[a], a + 1 < starts.length ? starts[a + 1] : rows.size()))
-                .flatMap(article -> ofArticle(classifier, labels, article))
+                .map(article -> ofArticle(classifier, labels, article))
+                .<Prediction>mapMulti(List::forEach)
                 .toList();
     }
 
-    private static Stream<Prediction> ofArticle(
-            ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
+    private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
         Example first = rows.get(0);
         List<Verdict> verdicts = classifier
                 .forSite(() -> Site.of(Map.of("site", first.site()), "", ""))
                 .classify(first.article());
-        return rows.stream().map(row -> {
+        List<Prediction> predictions = new ArrayList<>(rows.size());
+        for (Example row : rows) {
             Verdict verdict = verdicts.get(row.paragraph());
-            return new Prediction(
-                    row,
-                    verdict.label(),
-                    labels.stream().map(verdict::probability).toList());
-        });
+            Double[] probabilities = new Double[labels.size()];
+            for (int l = 0; l < probabilities.length; l++) {
+                probabilities[l] = verdict.probability(labels.get(l));
+            }
+            predictions.add(new Prediction(row, verdict.label(), List.of(probabilities)));
+        }
+        return predictions;
     }
 
     /** As JSON, keys always in the same order, numbers with six decimals. */

@@ -55,16 +55,18 @@ final class PredictionTable {
         this.probability = new double[labels.size()][rows];
         Map<Object, Integer> numbers = new HashMap<>();
         for (int i = 0; i < rows; i++) {
-            Prediction prediction = predictions.get(i);
-            int next = numbers.size();
-            article[i] = numbers.computeIfAbsent(unit.apply(prediction.example()), first -> next);
-            truth[i] = index(prediction.example().label());
-            given[i] = index(prediction.label());
-            for (int l = 0; l < probability.length; l++) {
-                probability[l][i] = prediction.probabilities().get(l);
-            }
+            add(i, predictions.get(i), unit, numbers);
         }
         this.articles = numbers.size();
+    }
+
+    private void add(int i, Prediction prediction, Function<Example, ?> unit, Map<Object, Integer> numbers) {
+        article[i] = numbers.computeIfAbsent(unit.apply(prediction.example()), first -> numbers.size());
+        truth[i] = index(prediction.example().label());
+        given[i] = index(prediction.label());
+        for (int l = 0; l < probability.length; l++) {
+            probability[l][i] = prediction.probabilities().get(l);
+        }
     }
 
     private int index(String label) {

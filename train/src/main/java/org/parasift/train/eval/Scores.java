@@ -1,11 +1,10 @@
 package org.parasift.train.eval;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToDoubleBiFunction;
-import java.util.stream.Collectors;
 
 /**
  * The figures of one set of predictions.
@@ -42,11 +41,8 @@ public record Scores(
         double kept,
         double recallAtKept,
         SortedMap<String, Interval> intervals) {
-    private static final int ROUNDS = 1000;
-    private static final double KEEP = 0.995;
-
-    /** Fewer articles, drawn again and again, say nothing of others. */
-    private static final int FEWEST = 5;
+    /** The share of {@link #recallAtKept}. */
+    static final double KEEP = 0.995;
 
     /** Figures of one label. */
     public record PerLabel(double precision, double recall, double f1, long support) {}
@@ -83,11 +79,11 @@ public record Scores(
      * @throws IllegalArgumentException if a row has another label
      */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed) {
-        return of(labels, predictions, seed, true);
+        return of(labels, predictions, seed, Intervals.ALL);
     }
 
-    /** @param withIntervals whether intervals are drawn, which takes longer than all else; if not there are none */
-    static Scores of(List<String> labels, List<Prediction> predictions, long seed, boolean withIntervals) {
+    /** The same with some intervals only. */
+    public static Scores of(List<String> labels, List<Prediction> predictions, long seed, Intervals intervals) {
         PredictionTable rows = new PredictionTable(labels, predictions);
         WeightedFigures figures = new WeightedFigures(rows);
         double[] once = figures.once();
@@ -110,7 +106,7 @@ public record Scores(
                 figures.calibrationError(once),
                 rows.spam < 0 ? 1 : confusion.kept(rows.spam),
                 rows.spam < 0 ? 0 : figures.keeping(KEEP, once, confusion).recall(),
-                withIntervals ? intervals(rows, figures, seed) : new TreeMap<>());
+                intervals.of(rows, figures, seed));
     }
 
     /**
@@ -131,14 +127,14 @@ public record Scores(
     }
 
     private static SortedMap<String, PerKind> perKind(List<Prediction> predictions) {
+        Map<String, int[]> rightAndWrong = new HashMap<>();
+        for (Prediction row : predictions) {
+            rightAndWrong.computeIfAbsent(row.example().kind(), first -> new int[2])[row.isWrong() ? 1 : 0]++;
+        }
+        rightAndWrong.remove("");
         TreeMap<String, PerKind> perKind = new TreeMap<>();
-        predictions.stream()
-                .filter(row -> !row.example().kind().isEmpty())
-                .collect(Collectors.groupingBy(row -> row.example().kind()))
-                .forEach((kind, rows) -> {
-                    long wrong = rows.stream().filter(Prediction::isWrong).count();
-                    perKind.put(kind, new PerKind((double) (rows.size() - wrong) / rows.size(), rows.size()));
-                });
+        rightAndWrong.forEach((kind, rows) ->
+                perKind.put(kind, new PerKind((double) rows[0] / (rows[0] + rows[1]), rows[0] + rows[1])));
         return perKind;
     }
 
@@ -163,36 +159,5 @@ public record Scores(
             }
         }
         return rows.rows == 0 ? 0 : sum / rows.rows / rows.probability.length;
-    }
-
-    private static SortedMap<String, Interval> intervals(PredictionTable rows, WeightedFigures figures, long seed) {
-        Map<String, ToDoubleBiFunction<double[], ConfusionMatrix>> drawn = new TreeMap<>();
-        drawn.put("accuracy", (weight, confusion) -> confusion.accuracy());
-        drawn.put("averagePrecision", figures::averagePrecision);
-        drawn.put("macroF1", (weight, confusion) -> confusion.macroF1());
-        drawn.put("ece", (weight, confusion) -> figures.calibrationError(weight));
-        for (int l = 0; l < rows.labels.size(); l++) {
-            int label = l;
-            drawn.put("f1 " + rows.labels.get(l), (weight, confusion) -> confusion.f1(label));
-        }
-        if (rows.spam >= 0) {
-            drawn.put("kept", (weight, confusion) -> confusion.kept(rows.spam));
-            drawn.put("recallAtKept", (weight, confusion) -> figures.keeping(KEEP, weight, confusion)
-                    .recall());
-        }
-        Bootstrap bootstrap = new Bootstrap(rows.articles, ROUNDS, seed, weight -> {
-            ConfusionMatrix confusion = figures.confusion(weight);
-            return drawn.values().stream()
-                    .mapToDouble(figure -> figure.applyAsDouble(weight, confusion))
-                    .toArray();
-        });
-        TreeMap<String, Interval> intervals = new TreeMap<>();
-        for (String name : drawn.keySet()) {
-            int n = intervals.size();
-            intervals.put(
-                    name,
-                    rows.articles < FEWEST ? Interval.UNKNOWN : new Interval(bootstrap.low(n), bootstrap.high(n)));
-        }
-        return intervals;
     }
 }

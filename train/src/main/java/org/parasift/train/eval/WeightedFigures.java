@@ -2,9 +2,7 @@ package org.parasift.train.eval;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -186,7 +184,7 @@ final class WeightedFigures {
             double[] of = table.probability[label];
             int before = -1;
             boolean hit = false;
-            for (int row : order(of, count)) {
+            for (int row : RadixSort.descending(of, count)) {
                 boolean tied = before >= 0 && of[row] == of[before];
                 if (!tied || table.article[row] != table.article[before]) {
                     probability[size] = of[row];
@@ -206,37 +204,9 @@ final class WeightedFigures {
                 last[size - 1] = true;
             }
         }
-
-        /** The first rows, the most probable first, equal ones in their order: each is put where its probability begins. */
-        private static int[] order(double[] of, int count) {
-            double[] sorted = Arrays.copyOf(of, count);
-            Arrays.sort(sorted);
-            int[] taken = new int[count];
-            int[] order = new int[count];
-            for (int row = count - 1; row >= 0; row--) {
-                int first = firstOf(sorted, of[row]);
-                order[count - 1 - first - taken[first]++] = row;
-            }
-            return order;
-        }
-
-        /** The index of the first of some equal values, which are sorted. */
-        private static int firstOf(double[] sorted, double value) {
-            int low = 0;
-            int high = sorted.length - 1;
-            while (low < high) {
-                int middle = (low + high) >>> 1;
-                if (Double.compare(sorted[middle], value) < 0) {
-                    low = middle + 1;
-                } else {
-                    high = middle;
-                }
-            }
-            return low;
-        }
     }
 
-    /** The rows of each article that have the same value. */
+    /** The rows of each article that have the same value; several groups if rows of other articles stand between them. */
     private static final class Groups {
         final int size;
 
@@ -254,17 +224,21 @@ final class WeightedFigures {
             article = new int[table.rows];
             value = new int[table.rows];
             rows = new int[table.rows];
-            Map<Long, Integer> numbers = new HashMap<>();
+            int[] latest = new int[values];
+            Arrays.fill(latest, -1);
+            int groups = 0;
             for (int i = 0; i < table.rows; i++) {
                 int one = valueOf.applyAsInt(i);
-                Integer known = numbers.putIfAbsent((long) table.article[i] * values + one, numbers.size());
-                int group = known == null ? numbers.size() - 1 : known;
+                if (latest[one] < 0 || article[latest[one]] != table.article[i]) {
+                    latest[one] = groups++;
+                }
+                int group = latest[one];
                 of[i] = group;
                 article[group] = table.article[i];
                 value[group] = one;
                 rows[group]++;
             }
-            size = numbers.size();
+            size = groups;
         }
     }
 }

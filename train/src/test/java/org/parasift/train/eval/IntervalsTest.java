@@ -3,9 +3,12 @@ package org.parasift.train.eval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Intervals of 95 % hold the true accuracy that often, if there are articles enough. */
 class IntervalsTest {
@@ -15,6 +18,22 @@ class IntervalsTest {
     void ofFiftyArticlesTheyHoldAndOfFiveTheyAreTooNarrow() {
         assertThat(held(50)).isBetween(0.91, 0.99);
         assertThat(held(5)).isBetween(0.75, 0.92);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7})
+    void fewerIntervalsChangeNoFigure(int rowsAnArticle) {
+        SplittableRandom random = new SplittableRandom(1);
+        String[] rows = new String[300];
+        Arrays.setAll(
+                rows,
+                i -> "a" + i / rowsAnArticle + (random.nextInt(3) == 0 ? " spam " : " on-topic ")
+                        + random.nextDouble());
+        Scores all = Scores.of(Guesses.LABELS, Guesses.of(rows), 1);
+        Scores some = Scores.of(Guesses.LABELS, Guesses.of(rows), 1, Intervals.OF_COUNTS);
+        assertThat(some.intervals()).containsOnlyKeys("accuracy", "macroF1", "f1 on-topic", "f1 spam", "kept");
+        assertThat(all.intervals()).containsAllEntriesOf(some.intervals());
+        assertThat(some).usingRecursiveComparison().ignoringFields("intervals").isEqualTo(all);
     }
 
     /** In what share of trials the interval holds the accuracy of all articles there could be, 0.85. */

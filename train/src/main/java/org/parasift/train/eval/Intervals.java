@@ -1,0 +1,88 @@
+package org.parasift.train.eval;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.ToDoubleBiFunction;
+import org.parasift.train.eval.Scores.Interval;
+
+/** Which {@link Scores} get bootstrap intervals. An interval is the same whichever others are computed with it. */
+public enum Intervals {
+    NONE,
+    /** Those that follow from the confusion matrix: accuracy, F1, the share kept. Of simple rules none. */
+    OF_COUNTS,
+    /** Also those that need the probabilities of all rows in every round, and take several times as long. */
+    ALL;
+
+    private static final int ROUNDS = 1000;
+
+    /** Fewer articles, drawn again and again, say nothing of others. */
+    private static final int FEWEST = 5;
+
+    /** A figure of one round, from the weights of articles and the confusion matrix that they give. */
+    private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
+
+    SortedMap<String, Interval> of(PredictionTable rows, WeightedFigures weighted, long seed) {
+        TreeMap<String, Interval> intervals = new TreeMap<>();
+        if (this == NONE) {
+            return intervals;
+        }
+        Map<String, Figure> named = figures(rows, weighted);
+        List<Figure> figures = List.copyOf(named.values());
+        Bootstrap bootstrap = this == OF_COUNTS && rows.articles == rows.rows
+                ? byCell(rows, figures, seed)
+                : new Bootstrap(
+                        rows.articles, ROUNDS, seed, weight -> values(figures, weight, weighted.confusion(weight)));
+        for (String name : named.keySet()) {
+            int n = intervals.size();
+            intervals.put(
+                    name,
+                    rows.articles < FEWEST ? Interval.UNKNOWN : new Interval(bootstrap.low(n), bootstrap.high(n)));
+        }
+        return intervals;
+    }
+
+    private Map<String, Figure> figures(PredictionTable rows, WeightedFigures weighted) {
+        Map<String, Figure> figures = new TreeMap<>();
+        figures.put("accuracy", (weight, confusion) -> confusion.accuracy());
+        figures.put("macroF1", (weight, confusion) -> confusion.macroF1());
+        for (int l = 0; l < rows.labels.size(); l++) {
+            int label = l;
+            figures.put("f1 " + rows.labels.get(l), (weight, confusion) -> confusion.f1(label));
+        }
+        if (rows.spam >= 0) {
+            figures.put("kept", (weight, confusion) -> confusion.kept(rows.spam));
+        }
+        if (this == ALL) {
+            figures.put("averagePrecision", weighted::averagePrecision);
+            figures.put("ece", (weight, confusion) -> weighted.calibrationError(weight));
+            if (rows.spam >= 0) {
+                figures.put("recallAtKept", (weight, confusion) -> weighted.keeping(Scores.KEEP, weight, confusion)
+                        .recall());
+            }
+        }
+        return figures;
+    }
+
+    /** Where every article is one row, draws are counted straight into the cells of the confusion matrix. */
+    private static Bootstrap byCell(PredictionTable rows, List<Figure> figures, long seed) {
+        int labels = rows.labels.size();
+        int[] cellOf = new int[rows.rows];
+        Arrays.setAll(cellOf, row -> rows.truth[row] * labels + rows.given[row]);
+        return new Bootstrap(rows.rows, row -> cellOf[row], labels * labels, ROUNDS, seed, drawn -> {
+            long[][] count = new long[labels][labels];
+            for (int cell = 0; cell < drawn.length; cell++) {
+                count[cell / labels][cell % labels] = (long) drawn[cell];
+            }
+            return values(figures, drawn, new ConfusionMatrix(count));
+        });
+    }
+
+    private static double[] values(List<Figure> figures, double[] weight, ConfusionMatrix confusion) {
+        double[] values = new double[figures.size()];
+        Arrays.setAll(values, f -> figures.get(f).applyAsDouble(weight, confusion));
+        return values;
+    }
+}

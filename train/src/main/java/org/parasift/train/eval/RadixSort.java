@@ -1,0 +1,44 @@
+package org.parasift.train.eval;
+
+/** Sorts the indexes of doubles, for which the JDK has nothing without boxing: a byte at a time, the lowest first. */
+final class RadixSort {
+    private RadixSort() {}
+
+    /** The indexes below {@code count}, the greatest value first as by {@link Double#compare}, equal ones in their order. */
+    static int[] descending(double[] values, int count) {
+        long[] keys = new long[count];
+        int[] order = new int[count];
+        long differing = 0;
+        for (int i = 0; i < count; i++) {
+            long bits = Double.doubleToLongBits(values[i]);
+            keys[i] = bits < 0 ? bits : bits ^ Long.MAX_VALUE; // unsigned, they ascend as values descend
+            order[i] = i;
+            differing |= keys[i] ^ keys[0];
+        }
+        for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
+            if (digit(differing, shift) != 0) {
+                order = byDigit(keys, order, shift);
+            }
+        }
+        return order;
+    }
+
+    private static int[] byDigit(long[] keys, int[] order, int shift) {
+        int[] next = new int[257];
+        for (long key : keys) {
+            next[digit(key, shift) + 1]++;
+        }
+        for (int digit = 1; digit < next.length; digit++) {
+            next[digit] += next[digit - 1];
+        }
+        int[] sorted = new int[order.length];
+        for (int index : order) {
+            sorted[next[digit(keys[index], shift)]++] = index;
+        }
+        return sorted;
+    }
+
+    private static int digit(long key, int shift) {
+        return (int) (key >>> shift) & 0xFF;
+    }
+}
