@@ -80,6 +80,13 @@ public record Competitor(
         return inputs.folder().resolve(modelFile);
     }
 
+    /** Of Parasift: another verb, with the model that was trained, on the rows that it was trained on. */
+    List<String> onTrainingRows(String verb, Inputs inputs) {
+        String launcher = train.apply(inputs).get(0);
+        return List.of(
+                launcher, verb, inputs.csv().toString(), "-m", model(inputs).toString());
+    }
+
     /** A label as every system can print it: without blanks. */
     public static String oneWord(String label) {
         return label.replaceAll("[\\s\\p{Cntrl}\\p{Z}]+", "-");

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,7 +101,8 @@ public record EndToEnd(
             measurements.add(measurement(
                     "EndToEnd train",
                     "How long from a file of labelled rows to a model file?",
-                    competitor,
+                    competitor.name(),
+                    competitor.ours(),
                     competitor.trainLabel(),
                     LabelledText.utf8Bytes(train),
                     train.size(),
@@ -124,20 +126,53 @@ public record EndToEnd(
             measurements.add(measurement(
                     "EndToEnd predict",
                     "How long from a file of texts to their labels, start-up included?",
-                    competitor,
+                    competitor.name(),
+                    competitor.ours(),
                     competitor.label(),
                     Files.size(inputs.texts()),
                     expected.size(),
                     runs.getOrDefault(competitor.name(), List.of()),
                     Map.of("right", String.format(Locale.ROOT, "%.4f", share))));
         }
+        for (Competitor competitor : training) {
+            if (competitor.ours()) {
+                measurements.addAll(evaluateBesideClassify(competitor, inputs, raw, say));
+            }
+        }
         return new Report(info, measurements, raw);
+    }
+
+    private List<Measurement> evaluateBesideClassify(
+            Competitor ours, Competitor.Inputs inputs, ArrayNode raw, Consumer<String> say) throws IOException {
+        Map<String, List<ProcessRun>> runs = new LinkedHashMap<>();
+        for (int pair = 1; pair <= pairs; pair++) {
+            for (String verb : List.of("evaluate", "classify")) {
+                say.accept(ours.name() + ": " + verb + " the training rows, " + pair + " of " + pairs);
+                ProcessRun run = ProcessRun.of(
+                        ours.onTrainingRows(verb, inputs), inputs.folder().resolve("printed"));
+                note(raw, ours, verb, run);
+                runs.computeIfAbsent(verb, first -> new ArrayList<>()).add(run);
+            }
+        }
+        return runs.entrySet().stream()
+                .map(verb -> measurement(
+                        "EndToEnd evaluate",
+                        "Does it take longer to score the file of labelled rows than to classify it?",
+                        verb.getKey(),
+                        verb.getKey().equals("evaluate"),
+                        "parasift " + verb.getKey(),
+                        LabelledText.utf8Bytes(train),
+                        train.size(),
+                        verb.getValue(),
+                        Map.of()))
+                .toList();
     }
 
     private static Measurement measurement(
             String group,
             String question,
-            Competitor competitor,
+            String name,
+            boolean ours,
             String label,
             long bytes,
             long texts,
@@ -159,9 +194,9 @@ public record EndToEnd(
         return new Measurement(
                 group,
                 question,
-                competitor.name(),
+                name,
                 label,
-                competitor.ours(),
+                ours,
                 "MB/s",
                 megabytes / median,
                 megabytes / slowest,

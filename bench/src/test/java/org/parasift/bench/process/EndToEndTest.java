@@ -32,6 +32,7 @@ class EndToEndTest {
             case $1 in
             train) cp "$2" "$8" ;;
             classify)
+                [ "$2" = -m ] || exec cat "$2"
                 shift 9
                 while IFS= read -r line; do echo sport; done <"$1" ;;
             esac
@@ -45,11 +46,15 @@ class EndToEndTest {
         Report report = endToEnd(PROGRAM, 3).run(info(), 2, what -> {});
         assertThat(report.measurements())
                 .extracting(Measurement::key)
-                .containsExactly("EndToEnd train.parasift", "EndToEnd predict.parasift");
+                .containsExactly(
+                        "EndToEnd train.parasift",
+                        "EndToEnd predict.parasift",
+                        "EndToEnd evaluate.evaluate",
+                        "EndToEnd evaluate.classify");
         Measurement predict = report.measurements().get(1);
         assertThat(predict.low()).isLessThanOrEqualTo(predict.value());
         assertThat(predict.more()).containsEntry("right", "0.5000");
-        assertThat(report.raw()).hasSize(5);
+        assertThat(report.raw()).hasSize(2 + 3 * 3);
         assertThat(report.measurements().get(0).more()).containsKeys("model MB", "peak MB", "seconds");
     }
 
