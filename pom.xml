@@ -269,6 +269,28 @@
           <artifactId>maven-jar-plugin</artifactId>
           <version>3.5.1</version>
         </plugin>
+        <plugin>
+          <!-- What a jar depends on (SBOM): target/bom.json, installed beside the jar as …-cyclonedx.json. -->
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <configuration>
+            <outputFormat>json</outputFormat>
+            <includeTestScope>false</includeTestScope>
+            <includeProvidedScope>false</includeProvidedScope>
+            <includeLicenseText>false</includeLicenseText>
+            <skipNotDeployed>false</skipNotDeployed>
+          </configuration>
+          <executions>
+            <execution>
+              <id>components</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>

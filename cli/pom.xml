@@ -147,25 +147,8 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- What parasift.jar is made of: cli/target/bom.json. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-          </execution>
-        </executions>
-        <configuration>
-          <outputFormat>json</outputFormat>
-          <includeTestScope>false</includeTestScope>
-          <includeProvidedScope>false</includeProvidedScope>
-          <includeLicenseText>false</includeLicenseText>
-          <skipNotDeployed>false</skipNotDeployed>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -14,6 +14,9 @@ cd "$room/parasift"
 install="-B -ntp -q -Dmaven.repo.local=$room/repository -Dmaven.repo.local.tail=$downloads -Dmaven.repo.local.tail.ignoreAvailability=true"
 # shellcheck disable=SC2086 # options are words
 ./mvnw $install -pl bom,classify -am install -DskipTests
+for library in core features classify; do # each has its SBOM beside it
+    grep -q "pkg:maven/org.parasift/parasift-core" "$room/repository/org/parasift/parasift-$library"/*/*-cyclonedx.json
+done
 
 value() { # of an element of the project's pom.xml
     sed -n "s|^ *<$1>\(.*\)</$1>\$|\1|p" pom.xml | head -n 1

@@ -27,21 +27,10 @@
         <!-- What the program is made of: dist/target/bom.json. -->
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.3</version>
-        <configuration>
-          <outputFormat>json</outputFormat>
-          <includeTestScope>false</includeTestScope>
-          <includeProvidedScope>false</includeProvidedScope>
-          <includeLicenseText>false</includeLicenseText>
-          <skipNotDeployed>false</skipNotDeployed>
-        </configuration>
         <executions>
           <execution>
             <id>components</id>
             <phase>prepare-package</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>
