@@ -2,6 +2,11 @@
 # Does an unpacked archive work? From another folder, through a link, with blanks in its path, in a locale without UTF-8, with no
 # folder that can be written beside it. Takes the path of the archives without .tar.gz.
 set -eu
+# root may write anywhere, unless it gives that right up.
+bound='setpriv --bounding-set=-dac_override --inh-caps=-dac_override'
+if [ "$(id -u)" = 0 ] && [ "${2:-}" != bound ] && $bound true 2>/dev/null; then
+    exec $bound sh "$0" "$1" bound
+fi
 name=${1##*/}
 room=$(mktemp -d)
 trap 'chmod -R u+w "$room"; rm -rf "$room" || :' EXIT
@@ -21,6 +26,14 @@ cd "$room/some articles"
 printf 'Talks go on in Kyiv, the minister said on Monday.\n\nRead more: 10 best phones of 2024\n' >Kyjiw.txt
 
 [ "$(../sift --version)" = "$(echo "$name" | tr - ' ')" ] || fail "$(../sift --version) in $name"
+(XDG_CACHE_HOME="$home/cache" && cd "$home" && bin/parasift clean "$room/some articles/Kyjiw.txt") >clean.txt 2>said.txt ||
+    fail "where no folder can be written: $(cat said.txt)"
+grep -q Kyiv clean.txt && [ ! -s said.txt ] || fail "where no folder can be written: $(cat clean.txt said.txt)"
+if [ -w "$home" ]; then
+    echo "unpacked.sh: this user may write anywhere, so folders that cannot be written are not tried" >&2
+else
+    [ -d "$room/cache/parasift" ] || fail "classes are not stored in the user's cache"
+fi
 ../sift train >report.txt 2>&1 || fail "train: $(cat report.txt)"
 [ -f model/parasift.psm ] || fail "train wrote no model into the folder it was started in"
 for model in built-in model/parasift.psm; do
