@@ -159,7 +159,7 @@ public record EndToEnd(
                         "EndToEnd evaluate",
                         "Does it take longer to score the file of labelled rows than to classify it?",
                         verb.getKey(),
-                        verb.getKey().equals("evaluate"),
+                        true,
                         "parasift " + verb.getKey(),
                         LabelledText.utf8Bytes(train),
                         train.size(),

@@ -31,7 +31,8 @@ public enum Intervals {
         }
         Map<String, Figure> named = figures(rows, weighted);
         List<Figure> figures = List.copyOf(named.values());
-        Bootstrap bootstrap = this == OF_COUNTS && rows.articles == rows.rows
+        boolean fewCells = (long) rows.labels.size() * rows.labels.size() <= rows.rows;
+        Bootstrap bootstrap = this == OF_COUNTS && rows.articles == rows.rows && fewCells
                 ? byCell(rows, figures, seed)
                 : new Bootstrap(
                         rows.articles, ROUNDS, seed, weight -> values(figures, weight, weighted.confusion(weight)));
