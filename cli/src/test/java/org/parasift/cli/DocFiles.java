@@ -1,0 +1,158 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+
+/** Small made-up files of the kinds that the pages speak of. */
+final class DocFiles {
+    private DocFiles() {}
+
+    /** Fills a folder that has the launcher. */
+    static void fill(Path here) throws IOException {
+        Path launcher = here.resolve("parasift");
+        Files.createSymbolicLink(Files.createDirectory(here.resolve("bin")).resolve("parasift"), launcher);
+        Path man = Files.writeString(here.resolve("bin/man"), "#!/bin/sh\nexec cat\n"); // not every system has one
+        assertThat(man.toFile().setExecutable(true)).isTrue();
+        Files.createDirectories(here.resolve(".config/fish/completions")); // fish makes it when it is first started
+
+        Path seeds = Files.createDirectories(here.resolve("seeds"));
+        Path articles = Files.createDirectory(here.resolve("articles"));
+        try (Stream<Path> files = Files.list(Run.SEEDS)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, seeds.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                if (file.toString().endsWith(".txt")) {
+                    Files.copy(file, articles.resolve(file.getFileName()));
+                    Files.copy(file, here.resolve("article.txt"), StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
+        Path crawl = Files.createDirectory(here.resolve("crawl"));
+        Random random = new Random(1);
+        for (int i = 0; i < 200; i++) {
+            Files.writeString(crawl.resolve(i + ".txt"), String.join("\n\n", story(random, i)) + "\n");
+        }
+        try (OutputStream pages = new GZIPOutputStream(Files.newOutputStream(here.resolve("crawl.warc.gz")))) {
+            byte[] text = Files.readAllBytes(crawl.resolve("0.txt"));
+            pages.write(("WARC/1.0\r\nWARC-Type: conversion\r\nWARC-Target-URI: https://example.com/0\r\n"
+                            + "Content-Type: text/plain\r\nContent-Length: " + text.length + "\r\n\r\n")
+                    .getBytes(StandardCharsets.UTF_8));
+            pages.write(text);
+            pages.write("\r\n\r\n".getBytes(StandardCharsets.UTF_8));
+        }
+        for (String name : List.of("articles", "test", "fresh", "labelled", "anna", "ben")) {
+            Files.writeString(here.resolve(name + ".csv"), table(random, true, name.equals("fresh") ? 100 : 12));
+        }
+        Files.copy(here.resolve("anna.csv"), here.resolve("ben.csv"), StandardCopyOption.REPLACE_EXISTING);
+        for (String name : List.of("topics", "texts", "newsgroups-train", "newsgroups-test")) {
+            Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));
+        }
+        Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
+        Path model = here.resolve("articles.psm");
+        assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
+                        .code())
+                .isZero();
+        Files.copy(model, Files.createDirectory(here.resolve("judged")).resolve("_model.psm"));
+    }
+
+    /** The files that train and measure the built-in model, and the public sets of texts. */
+    static void data(Path folder) throws IOException {
+        Random random = new Random(2);
+        for (String name : List.of("articles-dev", "articles-other", "pages-train", "pages-eval")) {
+            StringBuilder rows = new StringBuilder("article,paragraph,label,source,site,text\n");
+            for (int a = 0; a < 24; a++) {
+                List<String> paragraphs = story(random, a);
+                int spam = paragraphs.size();
+                paragraphs.addAll(spam(random, a));
+                String site = name + a % 6 + ".example";
+                for (int p = 0; p < paragraphs.size(); p++) {
+                    rows.append(String.join(
+                                    ",",
+                                    name + a,
+                                    "" + p,
+                                    p < spam ? "on-topic" : "spam",
+                                    site,
+                                    site,
+                                    paragraphs.get(p)))
+                            .append('\n');
+                }
+            }
+            Files.writeString(folder.resolve(name + ".csv"), rows);
+        }
+        StringBuilder headlines = new StringBuilder("kind,text\n");
+        try (OutputStream raw = new GZIPOutputStream(Files.newOutputStream(folder.resolve("articles-raw.jsonl.gz")))) {
+            for (int a = 0; a < 300; a++) {
+                List<String> story = story(random, a);
+                story.addAll(spam(random, a));
+                headlines.append("news,").append(words(random, a % 4, 6)).append('\n');
+                raw.write(
+                        "{\"id\": \"raw%s\", \"site\": \"raw%s.example\", \"topic\": \"%s\", \"title\": \"%s\", \"text\": \"%s\"}\n"
+                                .formatted(
+                                        a,
+                                        a % 7,
+                                        a % 4 == 0 ? "sports" : "world",
+                                        story.get(0),
+                                        String.join("\\n", story))
+                                .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        Files.writeString(folder.resolve("headlines.csv"), headlines);
+        for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
+            Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
+        }
+    }
+
+    private static final String[] SUBJECTS = {"sport", "politics", "trade", "travel"};
+
+    /** Words of a subject: so many that articles differ, and so few that they recur. */
+    private static String words(Random random, int subject, int count) {
+        return Stream.generate(
+                        () -> random.nextInt(3) == 0 ? "of the" : SUBJECTS[subject] + (char) ('a' + random.nextInt(26)))
+                .limit(count)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** A headline and its text. */
+    private static List<String> story(Random random, int number) {
+        List<String> paragraphs = new ArrayList<>(List.of("Minister and " + words(random, number % 4, 2) + " talks"));
+        for (int i = 0; i < 6; i++) {
+            paragraphs.add("The " + words(random, number % 4, 18) + ".");
+        }
+        return paragraphs;
+    }
+
+    private static List<String> spam(Random random, int number) {
+        return List.of("Follow us on Twitter " + number, "Read more: " + words(random, (number + 1) % 4, 2));
+    }
+
+    /** Labelled paragraphs of articles, or texts of their own. */
+    private static String table(Random random, boolean articles, int count) {
+        StringBuilder rows = new StringBuilder(articles ? "article,paragraph," : "");
+        rows.append("label,topic,sport,politics,text\n");
+        int first = random.nextInt(1_000_000);
+        for (int a = 0; a < count; a++) {
+            List<String> paragraphs = story(random, a);
+            int spam = paragraphs.size();
+            paragraphs.addAll(spam(random, a));
+            for (int p = 0; p < paragraphs.size(); p++) {
+                rows.append(articles ? "a" + (first + a) + "," + p + "," : "")
+                        .append(p < spam ? "on-topic," : "spam,")
+                        .append(SUBJECTS[a % 4] + "," + (a % 4 == 0 ? "yes," : "no,") + (a % 4 == 1 ? "yes," : "no,"))
+                        .append(paragraphs.get(p))
+                        .append('\n');
+            }
+        }
+        return rows.toString();
+    }
+}
