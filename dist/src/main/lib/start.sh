@@ -109,7 +109,7 @@ start() {
         # Training fills arrays of many megabytes: a heap that begins large, and copies none of them, spares it most collections.
         train)
             heap='-XX:InitialRAMPercentage=10 -XX:PretenureSizeThreshold=1m'
-            # Weights are read at random, which takes a tenth less time with large pages; Linux may give them to who asks.
+            # Weights are read at random, which takes up to a tenth less time with large pages; Linux may give them to who asks.
             ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || heap="$heap -XX:+UseTransparentHugePages"
             ;;
     esac

@@ -52,12 +52,13 @@ final class DocFiles {
             pages.write("\r\n\r\n".getBytes(StandardCharsets.UTF_8));
         }
         for (String name : List.of("articles", "test", "fresh", "labelled", "anna", "ben")) {
-            Files.writeString(here.resolve(name + ".csv"), table(random, true, name.equals("fresh") ? 100 : 12));
+            Files.writeString(here.resolve(name + ".csv"), table(random, true, 12));
         }
         Files.copy(here.resolve("anna.csv"), here.resolve("ben.csv"), StandardCopyOption.REPLACE_EXISTING);
         for (String name : List.of("topics", "texts", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));
         }
+        Files.writeString(here.resolve("fresh.csv"), table(random, true, 100)); // as many as tune needs for a promise
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
