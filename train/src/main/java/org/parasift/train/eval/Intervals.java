@@ -6,9 +6,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleBiFunction;
-import org.parasift.train.eval.Scores.Interval;
 
-/** Which {@link Scores} get bootstrap intervals. An interval is the same whichever others are computed with it. */
+/** Which scores get bootstrap intervals. An interval is the same whichever others are computed with it. */
 public enum Intervals {
     NONE,
     /** Those that follow from the confusion matrix: accuracy, F1, the share kept. Of simple rules none. */
@@ -24,8 +23,9 @@ public enum Intervals {
     /** A figure of one round, from the weights of articles and the confusion matrix that they give. */
     private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
 
-    SortedMap<String, Interval> of(PredictionTable rows, WeightedFigures weighted, long seed) {
-        TreeMap<String, Interval> intervals = new TreeMap<>();
+    /** The low and the high end of each interval, by the name of its figure. */
+    SortedMap<String, double[]> of(PredictionTable rows, WeightedFigures weighted, long seed) {
+        TreeMap<String, double[]> intervals = new TreeMap<>();
         if (this == NONE) {
             return intervals;
         }
@@ -40,7 +40,7 @@ public enum Intervals {
             int n = intervals.size();
             intervals.put(
                     name,
-                    rows.articles < FEWEST ? Interval.UNKNOWN : new Interval(bootstrap.low(n), bootstrap.high(n)));
+                    rows.articles < FEWEST ? new double[] {0, 1} : new double[] {bootstrap.low(n), bootstrap.high(n)});
         }
         return intervals;
     }
@@ -60,8 +60,9 @@ public enum Intervals {
             figures.put("averagePrecision", weighted::averagePrecision);
             figures.put("ece", (weight, confusion) -> weighted.calibrationError(weight));
             if (rows.spam >= 0) {
-                figures.put("recallAtKept", (weight, confusion) -> weighted.keeping(Scores.KEEP, weight, confusion)
-                        .recall());
+                figures.put(
+                        "recallAtKept", (weight, confusion) -> weighted.keeping(WeightedFigures.KEEP, weight, confusion)
+                                .recall());
             }
         }
         return figures;

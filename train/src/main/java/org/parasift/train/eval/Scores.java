@@ -41,9 +41,6 @@ public record Scores(
         double kept,
         double recallAtKept,
         SortedMap<String, Interval> intervals) {
-    /** The share of {@link #recallAtKept}. */
-    static final double KEEP = 0.995;
-
     /** Figures of one label. */
     public record PerLabel(double precision, double recall, double f1, long support) {}
 
@@ -94,6 +91,8 @@ public record Scores(
                     labels.get(l),
                     new PerLabel(confusion.precision(l), confusion.recall(l), confusion.f1(l), confusion.support(l)));
         }
+        TreeMap<String, Interval> drawn = new TreeMap<>();
+        intervals.of(rows, figures, seed).forEach((name, ends) -> drawn.put(name, new Interval(ends[0], ends[1])));
         return new Scores(
                 labels,
                 confusion.accuracy(),
@@ -105,8 +104,10 @@ public record Scores(
                 brier(rows),
                 figures.calibrationError(once),
                 rows.spam < 0 ? 1 : confusion.kept(rows.spam),
-                rows.spam < 0 ? 0 : figures.keeping(KEEP, once, confusion).recall(),
-                intervals.of(rows, figures, seed));
+                rows.spam < 0
+                        ? 0
+                        : figures.keeping(WeightedFigures.KEEP, once, confusion).recall(),
+                drawn);
     }
 
     /**

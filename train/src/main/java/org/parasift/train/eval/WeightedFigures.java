@@ -11,6 +11,9 @@ import java.util.function.IntUnaryOperator;
  * counts and bins is summed once.
  */
 final class WeightedFigures {
+    /** The share of the rows that are not spam at which scores report the recall of spam. */
+    static final double KEEP = 0.995;
+
     /** Of the calibration error. */
     private static final int BINS = 10;
 
