@@ -41,8 +41,8 @@ class SlowDocCommands {
             Map.entry("(--(mb|train-mb|runs|trainings|forks)) \\d+", "$1 1"),
             Map.entry(",fasttext[\\w-]*", ""), // need not be installed
             Map.entry(
-                    "bench endtoend$",
-                    "$0 --data DIR/agnews-train.csv --mb 1 --runs 1 --systems parasift,tribuo-words"),
+                    "bench endtoend(?!.*--data)",
+                    "$0 --data DIR/agnews-train.csv --mb 1 --systems parasift,tribuo-words"),
             Map.entry("bench spark.*", "$0 --mb 1"),
             Map.entry("parasift bench (?!endtoend|spark).*", "$0 --quick"));
 
