@@ -5,7 +5,7 @@
 
   <groupId>org.parasift</groupId>
   <artifactId>parasift-parent</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Parasift</name>
   <description>Sorts the paragraphs of scraped news text: on-topic geopolitics or site spam.</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>org.parasift</groupId>
     <artifactId>parasift-parent</artifactId>
-    <version>0.1.0</version>
+    <version>0.2.0</version>
   </parent>
   <artifactId>parasift-fuzz</artifactId>
   <name>Parasift fuzz</name>
