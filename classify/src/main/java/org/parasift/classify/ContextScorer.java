@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 

@@ -2,6 +2,10 @@ package org.parasift.classify;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.text.LineForms;
+import org.parasift.classify.internal.text.WrappedLines;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;

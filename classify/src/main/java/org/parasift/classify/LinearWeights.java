@@ -3,6 +3,8 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.weights.InlineWeights;
+import org.parasift.classify.internal.weights.Quantization;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureNames;
 import org.parasift.features.FeatureVector;

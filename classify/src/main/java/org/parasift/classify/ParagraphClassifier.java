@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;

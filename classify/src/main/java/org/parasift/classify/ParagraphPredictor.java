@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.parasift.classify.internal.text.LineForm;
 import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
@@ -137,7 +138,7 @@ final class ParagraphPredictor {
         }
         LineForm form = LineForm.at(last, forms);
         if (form != null && form.evidence(output) != 0) {
-            reasons.add(form.reason());
+            reasons.add(new Reason(form.feature(), 1, form.evidence(output)));
         }
         return reasons;
     }

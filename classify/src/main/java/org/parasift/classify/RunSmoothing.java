@@ -1,5 +1,7 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.tree.TreeNodes;
+
 /**
  * Raises one score of a paragraph if its neighbours score high too: prose of another story often has several paragraphs,
  * each of which alone would stay below the threshold. Of every run of at most {@value #LONGEST} neighbouring paragraphs that

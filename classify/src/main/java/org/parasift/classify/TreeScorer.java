@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.internal.tree.TreeNodes;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 

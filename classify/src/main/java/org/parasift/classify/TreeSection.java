@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.io.IOException;
 import java.util.List;
+import org.parasift.classify.internal.tree.TreeNodes;
 
 /** The section {@code TREE} after its link. */
 final class TreeSection {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.tree.BitSlicedTrees;
+import org.parasift.classify.internal.tree.TreeNodes;
 
 /**
  * Boosted trees over named columns, scored as XGBoost scores them: a number below the threshold goes one way, any other

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.weights.Quantization;
 import org.parasift.features.Idf;
 import org.parasift.features.KeyTable;
 import org.parasift.features.Knowledge;

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import org.parasift.classify.internal.weights.Quantization;
 import org.parasift.features.Idf;
 import org.parasift.features.TextScorer;
 

@@ -8,6 +8,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.text.LineForms;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;

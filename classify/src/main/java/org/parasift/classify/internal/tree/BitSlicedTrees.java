@@ -1,7 +1,7 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.tree;
 
-import static org.parasift.classify.CompleteTrees.DEPTH;
-import static org.parasift.classify.CompleteTrees.LEAVES;
+import static org.parasift.classify.internal.tree.CompleteTrees.DEPTH;
+import static org.parasift.classify.internal.tree.CompleteTrees.LEAVES;
 
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * value of the leaf. Fewer than {@value #FEWEST} rows are led through the trees one by one. {@code ./parasift bench trees}
  * compares both with {@link TreeNodes#score}.
  */
-final class BitSlicedTrees {
-    static final int ROWS = 64;
+public final class BitSlicedTrees {
+    public static final int ROWS = 64;
 
     /** Fewer rows are faster one by one. */
     private static final int FEWEST = 5;
@@ -56,7 +56,7 @@ final class BitSlicedTrees {
     }
 
     /** These trees in this form, or null if they are too deep or ask too much. */
-    static @Nullable BitSlicedTrees of(TreeNodes source) {
+    public static @Nullable BitSlicedTrees of(TreeNodes source) {
         for (int tree = 0; tree < source.trees(); tree++) {
             if (source.depth(tree) > DEPTH) {
                 return null;
@@ -69,12 +69,12 @@ final class BitSlicedTrees {
     }
 
     /** What scoring writes into; owned by one thread. */
-    static final class Scratch {
+    public static final class Scratch {
         private final long[] keys;
         private long[] answers = new long[0];
         private final long[] steps = new long[DEPTH * TOGETHER];
 
-        Scratch(int columns) {
+        public Scratch(int columns) {
             keys = new long[columns];
         }
     }
@@ -86,7 +86,7 @@ final class BitSlicedTrees {
      * @param into row by row a number for each output; room for {@value #ROWS} rows
      * @return false if a number is missing; {@code into} is void then
      */
-    boolean add(float[][] rows, int count, Scratch scratch, double[] into) {
+    public boolean add(float[][] rows, int count, Scratch scratch, double[] into) {
         if (count >= FEWEST) {
             return addMany(rows, count, scratch, into);
         }
@@ -98,7 +98,7 @@ final class BitSlicedTrees {
     }
 
     /** As {@link CompleteTrees#add}, for one row. */
-    boolean add(float[] row, long[] rowKeys, double[] into, int at) {
+    public boolean add(float[] row, long[] rowKeys, double[] into, int at) {
         return trees.add(row, rowKeys, into, at);
     }
 

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.text;
 
 import java.util.Arrays;
 import java.util.Optional;
@@ -14,7 +14,7 @@ import org.parasift.token.Tokens;
  * and many words are missing from the model's lexicon. Words with a capital don't count there, since they may be names.
  * Immutable and thread-safe.
  */
-final class LanguageCheck {
+public final class LanguageCheck {
     private static final int SAMPLES = 8;
 
     /** Chars of a sample. */
@@ -36,13 +36,13 @@ final class LanguageCheck {
     /** The sorted keys of the lexicon; made for the first text that may be in another language. */
     private volatile long @Nullable [] words;
 
-    LanguageCheck(Tokenizer tokenizer, Optional<Lexicon> lexicon) {
+    public LanguageCheck(Tokenizer tokenizer, Optional<Lexicon> lexicon) {
         this.tokenizer = tokenizer;
         this.lexicon = lexicon;
     }
 
     /** Whether the model has not learned the language of a text; false if the text is too short to tell. */
-    boolean isUnknown(char[] text, int from, int to, Tokens scratch) {
+    public boolean isUnknown(char[] text, int from, int to, Tokens scratch) {
         if (isEnglish(text, from, to)) {
             return false;
         }

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.weights;
 
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureVector;
@@ -9,14 +9,14 @@ import org.parasift.features.KeyTable;
  * {@value Quantization#COMPACT_BITS} bits, a slot has room for them. Looking up a key then gives its weights without a second
  * access to memory: text scores take 1.7 µs a paragraph of scraped articles in place of 3.1.
  */
-final class InlineWeights {
+public final class InlineWeights {
     private static final int COLUMNS = 3;
     private static final int BYTES = 1 << Byte.SIZE;
 
     /** Column by column the weight that each byte stands for. */
     private final double[] weightOf = new double[COLUMNS * BYTES];
 
-    InlineWeights(Quantization quantization) {
+    public InlineWeights(Quantization quantization) {
         for (int c = 0; c < COLUMNS; c++) {
             for (int bits = 0; bits < BYTES; bits++) {
                 weightOf[c * BYTES + bits] = quantization.scales().get(c) * (byte) bits;
@@ -25,12 +25,12 @@ final class InlineWeights {
     }
 
     /** Whether there is room for these weights. */
-    static boolean fits(Quantization quantization) {
+    public static boolean fits(Quantization quantization) {
         return quantization.scales().size() == COLUMNS && quantization.keyBits() <= Long.SIZE - COLUMNS * Byte.SIZE;
     }
 
     /** The bytes of weights, row by row; null if there is no room for them, or bytes do not tell all weights exactly. */
-    static byte @Nullable [] bytes(float[] weights, Quantization quantization) {
+    public static byte @Nullable [] bytes(float[] weights, Quantization quantization) {
         if (!fits(quantization)) {
             return null;
         }
@@ -45,7 +45,7 @@ final class InlineWeights {
     }
 
     /** The table of keys, with the bytes of their weights. */
-    static KeyTable table(long[] keys, byte[] bytes, int keyBits) {
+    public static KeyTable table(long[] keys, byte[] bytes, int keyBits) {
         int[] notes = new int[keys.length];
         for (int row = 0, at = 0; row < notes.length; row++, at += COLUMNS) {
             notes[row] = (bytes[at] & 0xFF) | (bytes[at + 1] & 0xFF) << 8 | (bytes[at + 2] & 0xFF) << 16;
@@ -54,7 +54,7 @@ final class InlineWeights {
     }
 
     /** Writes the scores of a vector whose features were looked up in the table. */
-    void score(double[] bias, FeatureVector vector, double[] into) {
+    public void score(double[] bias, FeatureVector vector, double[] into) {
         double a = bias[0];
         double b = bias[1];
         double c = bias[2];

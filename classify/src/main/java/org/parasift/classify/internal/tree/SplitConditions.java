@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.tree;
 
 import java.util.Arrays;
 

@@ -1,10 +1,10 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.text;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Forms of lines that say more of them than their words do. {@link LineForms} finds them. */
-enum LineForm {
+public enum LineForm {
     /** A line of Markdown whose words all stand in links, as to other stories and sections. */
     LINKS("markdown:links", 3),
 
@@ -59,17 +59,17 @@ enum LineForm {
     }
 
     /** The form of a paragraph; null if it has none. Where no paragraph has any, nothing is boxed. */
-    static @Nullable LineForm at(int paragraph, Map<Integer, LineForm> forms) {
+    public static @Nullable LineForm at(int paragraph, Map<Integer, LineForm> forms) {
         return forms.isEmpty() ? null : forms.get(paragraph);
     }
 
     /** What is to be added to a score: the first is for site spam, the second for prose of other stories. */
-    double evidence(int output) {
+    public double evidence(int output) {
         return output == 0 || (output == 1 && evidence < 0) ? evidence : 0;
     }
 
-    /** The same as a reason. */
-    Reason reason() {
-        return new Reason(reason, 1, evidence);
+    /** Returns the feature name used in explanations. */
+    public String feature() {
+        return reason;
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.tree;
 
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
  * <p>Values are rounded to multiples of 2<sup>-{@value #BITS}</sup>. Sums of such numbers are exact in double precision in
  * whatever order they are added, so every way to score gives the same bits, and contributions add up to the score.
  */
-final class TreeNodes {
+public final class TreeNodes {
     private static final int BITS = 40;
     private static final double UNIT = 1.0 / (1L << BITS);
     private static final double LIMIT = 1 << 10;
@@ -38,59 +38,59 @@ final class TreeNodes {
     }
 
     /** The nearest multiple of the unit. */
-    static double rounded(double value) {
+    public static double rounded(double value) {
         if (!(Math.abs(value) <= LIMIT)) {
             throw new IllegalArgumentException("value " + value + " (expected at most " + LIMIT + ")");
         }
         return Math.rint(value / UNIT) * UNIT;
     }
 
-    List<String> columns() {
+    public List<String> columns() {
         return columns;
     }
 
-    int outputs() {
+    public int outputs() {
         return base.length;
     }
 
     /** The score of an output before any tree. */
-    double base(int output) {
+    public double base(int output) {
         return base[output];
     }
 
-    int trees() {
+    public int trees() {
         return roots.length;
     }
 
     /** The output that a tree adds to. */
-    int output(int tree) {
+    public int output(int tree) {
         return outputs[tree];
     }
 
-    int root(int tree) {
+    public int root(int tree) {
         return roots[tree];
     }
 
     /** The node after the last one of a tree. */
-    int end(int tree) {
+    public int end(int tree) {
         return tree + 1 < roots.length ? roots[tree + 1] : values.length;
     }
 
     /** The number of nodes. */
-    int size() {
+    public int size() {
         return values.length;
     }
 
-    boolean isLeaf(int node) {
+    public boolean isLeaf(int node) {
         return column(node) == LEAF;
     }
 
     /** The column that a split compares, -1 of a leaf. */
-    int column(int node) {
+    public int column(int node) {
         return nodes[node * STRIDE];
     }
 
-    float threshold(int node) {
+    public float threshold(int node) {
         return Float.intBitsToFloat(nodes[node * STRIDE + 1]);
     }
 
@@ -99,15 +99,15 @@ final class TreeNodes {
     }
 
     /** The node for numbers that are not below the threshold. */
-    int other(int node) {
+    public int other(int node) {
         return nodes[node * STRIDE + 3] / STRIDE;
     }
 
-    boolean missingBelow(int node) {
+    public boolean missingBelow(int node) {
         return nodes[node * STRIDE + 4] == nodes[node * STRIDE + 2];
     }
 
-    double value(int node) {
+    public double value(int node) {
         return values[node];
     }
 
@@ -124,7 +124,7 @@ final class TreeNodes {
     }
 
     /** Of two outputs the second less the first, as one output. */
-    TreeNodes difference() {
+    public TreeNodes difference() {
         double[] signed = values.clone();
         for (int tree = 0; tree < roots.length; tree++) {
             for (int node = roots[tree]; node < end(tree) && outputs[tree] == 0; node++) {
@@ -135,7 +135,7 @@ final class TreeNodes {
     }
 
     /** The same with all scores multiplied by a factor. */
-    TreeNodes times(double factor) {
+    public TreeNodes times(double factor) {
         double[] newBase =
                 Arrays.stream(base).map(value -> rounded(factor * value)).toArray();
         double[] newValues =
@@ -144,7 +144,7 @@ final class TreeNodes {
     }
 
     /** Writes the score of each output from a place on, from node to node; slow, but for trees of any depth and rows with missing numbers. */
-    void score(float[] row, double[] into, int from) {
+    public void score(float[] row, double[] into, int from) {
         System.arraycopy(base, 0, into, from, base.length);
         for (int tree = 0; tree < roots.length; tree++) {
             int at = roots[tree] * STRIDE;
@@ -160,7 +160,7 @@ final class TreeNodes {
      * change of the mean value goes to the column that was compared (Saabas). Returns what is left: the score of a row of
      * which nothing is known. This and all contributions add up to the score exactly.
      */
-    double contributions(float[] row, int output, double[] into) {
+    public double contributions(float[] row, int output, double[] into) {
         Arrays.fill(into, 0, columns.size(), 0);
         double rest = base[output];
         for (int tree = 0; tree < roots.length; tree++) {
@@ -186,7 +186,7 @@ final class TreeNodes {
     }
 
     /** Collects nodes, tree by tree. Owned by one thread. */
-    static final class Builder {
+    public static final class Builder {
         private final List<String> columns;
         private final double[] base;
         private int[] roots = new int[16];
@@ -196,7 +196,7 @@ final class TreeNodes {
         private double[] values = new double[64];
         private int size;
 
-        Builder(List<String> columns, double[] base) {
+        public Builder(List<String> columns, double[] base) {
             this.columns = List.copyOf(columns);
             this.base = Arrays.stream(base).map(TreeNodes::rounded).toArray();
             if (base.length == 0) {
@@ -204,17 +204,17 @@ final class TreeNodes {
             }
         }
 
-        List<String> columns() {
+        public List<String> columns() {
             return columns;
         }
 
         /** Adds to the score that an output has before any tree. */
-        void addBase(int output, double more) {
+        public void addBase(int output, double more) {
             base[output] += more;
         }
 
         /** Begins a tree; returns the number its root will have. */
-        int begin(int output) {
+        public int begin(int output) {
             if (output < 0 || output >= base.length) {
                 throw new IllegalArgumentException("output " + output + " of " + base.length);
             }
@@ -228,7 +228,7 @@ final class TreeNodes {
         }
 
         /** Adds a split; the node added next is where numbers below the threshold go, {@link #link} says where others go. */
-        int split(int column, float threshold, boolean missingBelow, double value) {
+        public int split(int column, float threshold, boolean missingBelow, double value) {
             if (column < 0 || column >= columns.size() || Float.isNaN(threshold)) {
                 throw new IllegalArgumentException(
                         "split on column " + column + " of " + columns.size() + " at " + threshold);
@@ -241,14 +241,14 @@ final class TreeNodes {
             return at / STRIDE;
         }
 
-        int leaf(double value) {
+        public int leaf(double value) {
             int node = next(value);
             nodes[STRIDE * node] = LEAF;
             return node;
         }
 
         /** Says where all other numbers go. */
-        void link(int split, int other) {
+        public void link(int split, int other) {
             int at = STRIDE * split;
             nodes[at + 3] = STRIDE * other;
             if (nodes[at + 4] == 0) {
@@ -257,16 +257,16 @@ final class TreeNodes {
         }
 
         /** Says what a node is worth, once that of the nodes below it is known. */
-        void value(int node, double value) {
+        public void value(int node, double value) {
             values[node] = rounded(value);
         }
 
-        double value(int node) {
+        public double value(int node) {
             return values[node];
         }
 
         /** Adds a tree of others for an output. */
-        void copy(int output, TreeNodes others, int tree) {
+        public void copy(int output, TreeNodes others, int tree) {
             int shift = begin(output) - others.root(tree);
             for (int node = others.root(tree); node < others.end(tree); node++) {
                 if (others.isLeaf(node)) {
@@ -278,7 +278,7 @@ final class TreeNodes {
             }
         }
 
-        TreeNodes build() {
+        public TreeNodes build() {
             return new TreeNodes(
                     columns,
                     base,

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.text;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.parasift.text.Paragraph;
  * @param joined the article with a blank in place of every line end within a paragraph; all offsets stay
  * @param paragraphs for each line the number of its paragraph in {@code joined}
  */
-record WrappedLines(Article joined, List<Integer> paragraphs) {
+public record WrappedLines(Article joined, List<Integer> paragraphs) {
     /** The longest line of wrapped text. */
     private static final int WIDEST = 120;
 
@@ -26,7 +26,7 @@ record WrappedLines(Article joined, List<Integer> paragraphs) {
     private static final double SLACK = 0.1;
 
     /** The paragraphs of an article whose lines are wrapped; empty if they are not. */
-    static Optional<WrappedLines> of(Article article) {
+    public static Optional<WrappedLines> of(Article article) {
         List<Paragraph> lines = article.paragraphs();
         int width = 0;
         int pairs = 0;
@@ -53,7 +53,7 @@ record WrappedLines(Article joined, List<Integer> paragraphs) {
     }
 
     /** Whether a line is but a part of its paragraph. */
-    boolean isPart(int line) {
+    public boolean isPart(int line) {
         int paragraph = paragraphs.get(line);
         return (line > 0 && paragraphs.get(line - 1) == paragraph)
                 || (line + 1 < paragraphs.size() && paragraphs.get(line + 1) == paragraph);

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.weights;
 
 import java.util.List;
 
@@ -8,13 +8,13 @@ import java.util.List;
  * @param keyBits how many high bits of a key count: 64 or {@value #COMPACT_BITS}
  * @param scales what the 8-bit weights of each column are multiplied with; empty if weights are floats
  */
-record Quantization(int keyBits, List<Float> scales) {
+public record Quantization(int keyBits, List<Float> scales) {
     /** Whole keys and floats. */
-    static final Quantization NONE = new Quantization(Long.SIZE, List.of());
+    public static final Quantization NONE = new Quantization(Long.SIZE, List.of());
 
-    static final int COMPACT_BITS = 40;
+    public static final int COMPACT_BITS = 40;
 
-    Quantization {
+    public Quantization {
         scales = List.copyOf(scales);
         if (keyBits != Long.SIZE && keyBits != COMPACT_BITS) {
             throw new IllegalArgumentException("keys of " + keyBits + " bits");
@@ -22,13 +22,13 @@ record Quantization(int keyBits, List<Float> scales) {
     }
 
     /** The 8-bit weight that comes nearest. */
-    int toByte(float weight, int column) {
+    public int toByte(float weight, int column) {
         float scale = scales.get(column);
         return scale == 0 ? 0 : Math.round(weight / scale);
     }
 
     /** The weight that is kept in place of another: the nearest in the steps of its column, or the greatest there is. */
-    float rounded(double weight, int column) {
+    public float rounded(double weight, int column) {
         if (scales.isEmpty()) {
             return (float) weight;
         }

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.text;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,7 +13,7 @@ import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 
 /** Finds the lines of an article that have a {@link LineForm}, by the lines around them where these matter. */
-final class LineForms {
+public final class LineForms {
     /** Fields that only exports of press databases have. */
     private static final Pattern EXPORT =
             Pattern.compile("(?i)(length: [\\d,.]+ words|load-date: .+|publication-type: .+)");
@@ -73,7 +73,7 @@ final class LineForms {
     }
 
     /** The paragraphs of an article that have a form, by their numbers; {@code plain} is the article without marks of Markdown. */
-    static Map<Integer, LineForm> of(Article article, Article plain) {
+    public static Map<Integer, LineForm> of(Article article, Article plain) {
         LineForms found = new LineForms(plain);
         found.addLines();
         String text = article.text();

@@ -1,4 +1,4 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.text;
 
 import java.util.HashMap;
 import java.util.List;
