@@ -16,12 +16,13 @@
     </license>
   </licenses>
 
-  <!-- Dependencies point one way: cli -> train -> classify -> features -> core. Nothing points at bench. -->
+  <!-- Dependencies point one way: cli -> train -> io -> classify -> features -> core. Nothing points at bench. -->
   <modules>
     <module>bom</module>
     <module>core</module>
     <module>features</module>
     <module>classify</module>
+    <module>io</module>
     <module>train</module>
     <module>cli</module>
     <module>dist</module>
@@ -81,6 +82,11 @@
       <dependency>
         <groupId>org.parasift</groupId>
         <artifactId>parasift-classify</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.parasift</groupId>
+        <artifactId>parasift-io</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

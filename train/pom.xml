@@ -16,6 +16,10 @@
       <artifactId>parasift-classify</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.parasift</groupId>
+      <artifactId>parasift-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.tribuo</groupId>
       <artifactId>tribuo-classification-core</artifactId>
     </dependency>
@@ -40,25 +44,8 @@
       <artifactId>tribuo-util-tokenization</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.brotli</groupId>
-      <artifactId>dec</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tukaani</groupId>
-      <artifactId>xz</artifactId>
     </dependency>
   </dependencies>
   <build>

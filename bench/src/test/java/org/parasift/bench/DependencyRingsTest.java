@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.train.TrainRun;
 
@@ -55,6 +56,7 @@ class DependencyRingsTest {
                         Article.class,
                         FeatureRecipe.class,
                         Model.class,
+                        ArticleIO.class,
                         TrainRun.class,
                         org.parasift.cli.Main.class,
                         Main.class)

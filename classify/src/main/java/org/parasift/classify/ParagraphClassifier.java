@@ -110,6 +110,11 @@ public final class ParagraphClassifier {
         return pipeline.recurring() == null ? this : new ParagraphClassifier(this, LineMemory.siteKey(name.get()));
     }
 
+    /** Returns a classifier for the same site without the topic filter. */
+    ParagraphClassifier anySubject() {
+        return new ParagraphClassifier(of(model.anySubject()), site);
+    }
+
     /** A verdict for each paragraph, in their order. */
     public List<Verdict> classify(Article article) {
         Session session = open(article);
@@ -136,8 +141,13 @@ public final class ParagraphClassifier {
 
     /** The same for each paragraph, in their order; the article is read once. */
     public List<Explanation> explain(Article article) {
+        return explain(article, article.paragraphs());
+    }
+
+    /** Explains the given paragraphs, analyzing the article once. */
+    List<Explanation> explain(Article article, List<Paragraph> paragraphs) {
         Session session = open(article);
-        return article.paragraphs().stream()
+        return paragraphs.stream()
                 .map(paragraph -> explanation(session, paragraph))
                 .toList();
     }

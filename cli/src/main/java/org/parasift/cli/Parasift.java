@@ -15,6 +15,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Suggestion;
@@ -153,7 +154,7 @@ public final class Parasift {
             console.complain(message(e));
             return ExitCode.UNUSABLE_MODEL;
         }
-        if (e instanceof InputException || e instanceof IOException) {
+        if (e instanceof InputException || e instanceof InvalidInputException || e instanceof IOException) {
             console.complain(message(e));
             return ExitCode.BAD_INPUT;
         }

@@ -3,6 +3,8 @@ package org.parasift.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -21,6 +23,7 @@ import com.tngtech.archunit.library.GeneralCodingRules;
 /** The house rules of docs/architecture.md that neither Maven's graph nor the compiler holds. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
 class HouseRulesTest {
+    private static final String[] IO = {"org.parasift.io..", "org.parasift.train.io.."};
     private static final String[] SHIPPED = {
         "org.parasift.text..", "org.parasift.token..", "org.parasift.features..", "org.parasift.classify.."
     };
@@ -36,16 +39,20 @@ class HouseRulesTest {
             .definedBy("org.parasift.features..")
             .layer("classify")
             .definedBy("org.parasift.classify..")
+            .layer("io")
+            .definedBy(IO)
             .layer("train")
-            .definedBy("org.parasift.train..")
+            .definedBy(resideInAPackage("org.parasift.train..").and(not(resideInAnyPackage(IO))))
             .layer("cli")
             .definedBy("org.parasift.cli..")
             .whereLayer("cli")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("train")
             .mayOnlyBeAccessedByLayers("cli")
-            .whereLayer("classify")
+            .whereLayer("io")
             .mayOnlyBeAccessedByLayers("train", "cli")
+            .whereLayer("classify")
+            .mayOnlyBeAccessedByLayers("io", "train", "cli")
             .whereLayer("features")
             .mayOnlyBeAccessedByLayers("classify", "train", "cli")
             .whereLayer("token")
@@ -99,14 +106,13 @@ class HouseRulesTest {
             .resideInAnyPackage(
                     "org.tribuo..", "com.oracle.labs..", "de.bwaldvogel.liblinear..", "ml.dmlc.xgboost4j..");
 
-    /** It writes tables. They have one reader, {@code train.io}, which the tests compare with this library. */
     @ArchTest
-    static final ArchRule commonsCsvWritesOnly = noClasses()
+    static final ArchRule formatLibrariesLiveInIoOnly = noClasses()
             .that()
-            .resideOutsideOfPackage("org.parasift.cli.output..")
+            .resideOutsideOfPackages(IO)
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("org.apache.commons.csv..");
+            .resideInAnyPackage("org.apache.commons.csv..", "org.jsoup..");
 
     @ArchTest
     static final ArchRule picocliLivesInCliOnly = noClasses()

@@ -2,7 +2,7 @@ package org.parasift.fuzz;
 
 import java.io.IOException;
 import java.util.Optional;
-import org.parasift.cli.documents.Format;
+import org.parasift.io.document.Format;
 
 /** WARC and ARC. */
 public final class Crawls {

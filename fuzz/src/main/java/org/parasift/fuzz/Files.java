@@ -5,10 +5,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Documents;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.ReadOptions;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 
 /** What {@code classify} and {@code clean} read: an article or a reason for each record, whatever pieces the bytes arrive in. */
 final class Files {
@@ -23,22 +23,12 @@ final class Files {
     }
 
     private static String read(InputStream in, Optional<Format> format, int size) throws IOException {
-        ReadOptions usual = ReadOptions.USUAL;
-        ReadOptions options = new ReadOptions(
-                format,
-                size % 2 == 0,
-                usual.article(),
-                usual.paragraph(),
-                size % 3 != 0,
-                usual.text(),
-                usual.id(),
-                size % 5 == 0,
-                1 << 12,
-                usual.largestRatio(),
-                false,
-                Optional.empty(),
-                false,
-                1);
+        ReadOptions options = ReadOptions.DEFAULT
+                .withFormat(format.orElse(null))
+                .withLenient(size % 2 == 0)
+                .withJoined(size % 3 != 0)
+                .withWhole(size % 5 == 0)
+                .withLargestRecord(1 << 12);
         StringBuilder all = new StringBuilder();
         int records = 0;
         try (Documents documents = Documents.open(List.of(Documents.STANDARD_INPUT), options, in)) {

@@ -13,15 +13,15 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Decision;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Outcome;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.cli.documents.ReadOptions;
-import org.parasift.cli.output.ArticleOutcomes;
-import org.parasift.cli.output.Cleaner;
-import org.parasift.cli.output.Figures;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.write.Decimals;
 import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 
 /** Judges articles as the verbs {@code classify} and {@code clean} do, and puts the result into columns. Owned by one task. */
 final class ArticleJudge {
@@ -51,11 +51,10 @@ final class ArticleJudge {
 
     private static final String PREFIX = "parasift_";
 
-    private final ParagraphClassifier classifier;
-    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+    private final ArticleCleaner cleaner;
 
     ArticleJudge(ParagraphClassifier classifier) {
-        this.classifier = classifier;
+        this.cleaner = ArticleCleaner.of(classifier);
     }
 
     private static StructField column(String name, DataType type) {
@@ -95,14 +94,12 @@ final class ArticleJudge {
      * @param site see {@link ParagraphClassifier#forSite}
      */
     Object[] judge(Article article, Supplier<String> site) {
-        List<Verdict> verdicts = classifier.forSite(site).classify(article);
-        ArticleOutcomes.Outcome outcome = outcomes.add(verdicts);
-        List<Cleaner.Span> removed = removed(article, verdicts);
+        CleanedArticle result = cleaner.forSite(site).clean(article);
         return new Object[] {
-            rows(verdicts),
-            Cleaner.without(article, removed),
-            removed.size(),
-            outcome == ArticleOutcomes.Outcome.USUAL ? null : outcome.field(),
+            rows(result.verdicts()),
+            result.text(),
+            result.removedCount(),
+            result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
             "ok",
             null
         };
@@ -116,7 +113,7 @@ final class ArticleJudge {
         if (text.length() > LARGEST) {
             return failed(tooLong(text));
         }
-        Article article = ParagraphSplitter.split("", text);
+        Article article = ArticleIO.fromValue(text);
         return article.paragraphs().isEmpty()
                 ? failed("no paragraph (expected a line that is not blank)")
                 : judge(article, () -> "");
@@ -134,16 +131,12 @@ final class ArticleJudge {
 
     /** The value of {@link #PARAGRAPHS}. */
     Row[] paragraphs(Article article) {
-        return rows(classifier.classify(article));
+        return rows(cleaner.clean(article).verdicts());
     }
 
     /** The text without the paragraphs that are dropped. */
     String cleaned(Article article) {
-        return Cleaner.without(article, removed(article, classifier.classify(article)));
-    }
-
-    private static List<Cleaner.Span> removed(Article article, List<Verdict> verdicts) {
-        return Cleaner.spans(article, i -> verdicts.get(i).decision() == Decision.DROP);
+        return cleaner.clean(article).text();
     }
 
     private static Row[] rows(List<Verdict> verdicts) {
@@ -153,7 +146,7 @@ final class ArticleJudge {
                         verdict.paragraph().start(),
                         verdict.paragraph().end(),
                         verdict.label(),
-                        Double.parseDouble(Figures.probability(verdict.probability())),
+                        Double.parseDouble(Decimals.probability(verdict.probability())),
                         verdict.decision().toString()))
                 .toArray(Row[]::new);
     }

@@ -16,8 +16,8 @@ import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.documents.ReadOptions;
 import org.parasift.cli.output.Console;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,7 +61,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final ArticleOptions articles =
-            new ArticleOptions(Math.min(ArticleJudge.LARGEST, ReadOptions.USUAL.largestRecord()));
+            new ArticleOptions(Math.min(ArticleJudge.LARGEST, ReadOptions.DEFAULT.largestRecord()));
 
     @Mixin
     private final ModelOption model = new ModelOption();
@@ -150,7 +150,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        String command = (articles.options() + " " + partSize + " " + siteMemory + " " + to + " "
+        String command = (articles.readOptions() + " " + partSize + " " + siteMemory + " " + to + " "
                         + ModelOption.fingerprint(read) + " " + checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
@@ -159,7 +159,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         }
         CorpusRun run = new CorpusRun(
                 spark,
-                articles,
+                articles.readOptions(),
                 SharedModel.of(read, spark),
                 output,
                 to == To.PARQUET ? "parquet" : "json",

@@ -12,7 +12,7 @@ import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
-import org.parasift.cli.documents.Documents;
+import org.parasift.io.Documents;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Notices;
 

@@ -28,9 +28,9 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.documents.Format;
 import org.parasift.features.LineMemory;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.corpus.InputException;
 import scala.Function1;
 
@@ -46,7 +46,7 @@ final class CorpusRun {
 
     private final SparkSession spark;
     private final JavaSparkContext context;
-    private final ArticleOptions options;
+    private final ReadOptions options;
     private Broadcast<SharedModel> model;
     private final SliceReader reader;
     private final CorpusOutput output;
@@ -61,7 +61,7 @@ final class CorpusRun {
      */
     CorpusRun(
             SparkSession spark,
-            ArticleOptions options,
+            ReadOptions options,
             Broadcast<SharedModel> model,
             CorpusOutput output,
             String format,
@@ -89,7 +89,7 @@ final class CorpusRun {
             throw new InputException(
                     files.get(0).name(), 0, "Parquet among files of other kinds", "a run for each of both");
         }
-        boolean lines = options.options().format().orElse(Format.JSONL) == Format.JSONL;
+        boolean lines = options.format().orElse(Format.JSONL) == Format.JSONL;
         List<Slice> slices = Slice.of(
                 files,
                 size,
@@ -222,7 +222,7 @@ final class CorpusRun {
         });
         StructType others = new StructType();
         for (var column : found.fields()) {
-            others = ArticleJudge.replaces(options.options(), column.name()) ? others : others.add(column);
+            others = ArticleJudge.replaces(options, column.name()) ? others : others.add(column);
         }
         return others;
     }
@@ -234,7 +234,7 @@ final class CorpusRun {
         }
         // A longer line is a bad record, and may be longer than memory has room for.
         StructType found = spark.read()
-                .option(LineRecordReader.MAX_LINE_LENGTH, options.options().largestRecord())
+                .option(LineRecordReader.MAX_LINE_LENGTH, options.largestRecord())
                 .json(files(slices))
                 .schema();
         boolean broken = List.of(found.fieldNames()).contains(spark.conf().get("spark.sql.columnNameOfCorruptRecord"));

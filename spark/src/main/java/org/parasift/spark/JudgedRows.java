@@ -5,7 +5,7 @@ import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.util.CollectionAccumulator;
-import org.parasift.cli.documents.Document;
+import org.parasift.io.document.Document;
 
 /**
  * A row for each record that a task reads: what it is called, its text, the columns that came in, and the verdicts. Behind the

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
-import org.parasift.cli.documents.Document;
+import org.parasift.io.document.Document;
 
 /** The lines of the articles of a slice, with the columns of {@link SiteLines}. */
 final class LineRows implements FlatMapFunction<Slice, Row> {

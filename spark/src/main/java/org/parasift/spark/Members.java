@@ -7,9 +7,9 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Documents;
-import org.parasift.cli.documents.Format;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 
 /** The JSON objects of a slice, to find out the types of their members; of a table the first row, since all are texts. */
 final class Members implements FlatMapFunction<Slice, String> {

@@ -24,8 +24,8 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.documents.Document;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.MalformedDataException;
 
@@ -35,7 +35,7 @@ final class ParquetCorpus {
     private static final int MOST_TASKS = 64;
 
     private final SparkSession spark;
-    private final ArticleOptions options;
+    private final ReadOptions options;
     private final Folders folders;
     /** The columns of each file. */
     private final Map<String, StructType> own = new HashMap<>();
@@ -49,7 +49,7 @@ final class ParquetCorpus {
      *
      * @throws InputException if no file can be read
      */
-    ParquetCorpus(SparkSession spark, List<Slice> slices, ArticleOptions options, Folders folders, SliceReader reader) {
+    ParquetCorpus(SparkSession spark, List<Slice> slices, ReadOptions options, Folders folders, SliceReader reader) {
         this.spark = spark;
         this.options = options;
         this.folders = folders;

@@ -14,10 +14,9 @@ import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.ReadOptions;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
@@ -34,7 +33,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     private static final long serialVersionUID = 1;
     private static final int ABSENT = -1;
 
-    private final ArticleOptions options;
+    private final ReadOptions options;
     private final Broadcast<SharedModel> model;
     private final CollectionAccumulator<TaskReport> reports;
     private final StructType columns;
@@ -57,7 +56,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     ParquetRows(
             StructType columns,
             StructType types,
-            ArticleOptions options,
+            ReadOptions options,
             Broadcast<SharedModel> model,
             CollectionAccumulator<TaskReport> reports) {
         this.options = options;
@@ -70,7 +69,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         this.text = found.getOrDefault(Field.TEXT, ABSENT);
         this.id = found.getOrDefault(Field.ID, ABSENT);
         this.others = IntStream.range(0, names.length)
-                .filter(i -> !ArticleJudge.replaces(options.options(), names[i]))
+                .filter(i -> !ArticleJudge.replaces(options, names[i]))
                 .toArray();
         StructField[] kept =
                 IntStream.of(others).mapToObj(i -> columns.fields()[i]).toArray(StructField[]::new);
@@ -78,7 +77,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     }
 
     private RecordOptions recordOptions() {
-        return options.options().ofRecords("Parquet", true);
+        return options.ofRecords("Parquet", true);
     }
 
     /** The columns of the rows that come out. */
@@ -88,7 +87,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
 
     @Override
     public Iterator<Row> call(Iterator<Row> rows) {
-        ReadOptions how = options.options();
+        ReadOptions how = options;
         return new JudgedRows<Row>(rows, model, reports) {
             private final WrittenText texts = new WrittenText(recordOptions(), report.notices);
 
@@ -111,7 +110,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
 
     /** The lines of the articles alone, with the columns of {@link SiteLines}. */
     Iterator<Row> lines(Iterator<Row> rows) {
-        ReadOptions how = options.options();
+        ReadOptions how = options;
         WrittenText texts = new WrittenText(recordOptions(), new Notices());
         return new SiteLines<Row>(rows, model.value().classifier().model()) {
             @Override

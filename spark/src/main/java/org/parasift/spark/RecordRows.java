@@ -10,8 +10,8 @@ import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Documents;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
 import org.parasift.train.io.JsonObject;
 
 /** Makes a row of every record of a slice: what it is called, its text, its other members as JSON, and the verdicts. */

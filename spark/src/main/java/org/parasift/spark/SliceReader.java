@@ -16,8 +16,8 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.util.SerializableConfiguration;
 import org.apache.spark.util.TaskCompletionListener;
-import org.parasift.cli.command.ArticleOptions;
-import org.parasift.cli.documents.Documents;
+import org.parasift.io.Documents;
+import org.parasift.io.document.ReadOptions;
 
 /** Opens slices on an executor, by the readers of the command line. */
 final class SliceReader implements Serializable {
@@ -27,7 +27,7 @@ final class SliceReader implements Serializable {
     private static final Pattern LOCAL = Pattern.compile("local(?:\\[[^,]+(?:,\\s*([0-9]+)\\s*)?])?");
 
     private final Broadcast<SerializableConfiguration> configuration;
-    private final ArticleOptions options;
+    private final ReadOptions options;
     private final String above;
 
     /** How often a task is tried. */
@@ -38,7 +38,7 @@ final class SliceReader implements Serializable {
      *
      * @param above the folder that all of them lie in; ends with a slash
      */
-    SliceReader(SparkContext context, ArticleOptions options, String above) {
+    SliceReader(SparkContext context, ReadOptions options, String above) {
         this.above = above;
         this.configuration = JavaSparkContext.fromSparkContext(context)
                 .broadcast(new SerializableConfiguration(context.hadoopConfiguration()));
@@ -51,8 +51,8 @@ final class SliceReader implements Serializable {
 
     /** The records of a slice, one at a time in memory. They are closed when the task ends. */
     Documents records(Slice slice) {
-        Documents documents = Documents.of(
-                slice.files(), above, options.options().fromLine(slice.firstLine()), name -> open(name, slice));
+        Documents documents =
+                Documents.of(slice.files(), above, options.fromLine(slice.firstLine()), name -> open(name, slice));
         TaskCompletionListener close = context -> close(documents);
         TaskContext.get().addTaskCompletionListener(close);
         return documents;

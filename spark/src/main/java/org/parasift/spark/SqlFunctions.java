@@ -10,8 +10,8 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 
 /**
  * Functions for SQL and for columns of a {@code Dataset}:
@@ -59,6 +59,6 @@ public final class SqlFunctions {
             throw new IllegalArgumentException(
                     ArticleJudge.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
-        return ParagraphSplitter.split("", text);
+        return ArticleIO.fromValue(text);
     }
 }

@@ -3,7 +3,7 @@ package org.parasift.spark;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.TreeMap;
-import org.parasift.cli.output.RecordCounts;
+import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Notices;
 
 /** What a task has to say of the records that it has read. Owned by one thread. */
@@ -26,7 +26,7 @@ final class TaskReport implements Serializable {
 
     /** The last record has failed. */
     void fail(String reason) {
-        failed.merge(RecordCounts.cause(reason), 1L, Long::sum);
+        failed.merge(IoMessages.cause(reason), 1L, Long::sum);
         if (reasons.size() < REASONS) {
             reasons.add(reason);
         }

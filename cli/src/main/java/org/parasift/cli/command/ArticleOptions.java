@@ -1,7 +1,7 @@
 package org.parasift.cli.command;
 
 import org.parasift.classify.Model;
-import org.parasift.cli.documents.ReadOptions;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.train.TrainRun;
 import picocli.CommandLine.Option;
 
@@ -33,27 +33,29 @@ public class ArticleOptions extends ReadingOptions {
         wholeRecords = model.manifest().containsKey(TrainRun.SEVERAL_LINES);
     }
 
-    /** How the articles are read. */
-    public ReadOptions options() {
-        return options(ReadOptions.USUAL.largestRatio());
+    /** Returns the options for reading articles. */
+    public ReadOptions readOptions() {
+        return ReadOptions.DEFAULT
+                .withFormat(from().orElse(null))
+                .withLenient(lenient())
+                .withArticle(article())
+                .withParagraph(paragraph())
+                .withJoined(joined())
+                .withText(text)
+                .withId(id)
+                .withWhole(whole)
+                .withLargestRecord(largestRecord)
+                .withWholeRecords(wholeRecords)
+                .withEncoding(encoding().orElse(null));
     }
 
-    /** The same for files that may become so many times as large when they are unpacked. */
-    ReadOptions options(int largestRatio) {
-        return new ReadOptions(
-                from(),
-                lenient(),
-                article(),
-                paragraph(),
-                joined(),
-                text,
-                id,
-                whole,
-                largestRecord,
-                Math.max(1, largestRatio),
-                wholeRecords,
-                encoding(),
-                false,
-                1);
+    /**
+     * Returns the options for reading articles.
+     *
+     * @deprecated Use {@link #readOptions()}.
+     */
+    @Deprecated(since = "0.2.0")
+    public org.parasift.cli.documents.ReadOptions options() {
+        return org.parasift.cli.documents.ReadOptions.from(readOptions());
     }
 }

@@ -6,19 +6,21 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.Layout;
 import org.parasift.cli.output.ArticleOutcomes;
-import org.parasift.cli.output.Csv;
 import org.parasift.cli.output.Figures;
-import org.parasift.cli.output.JsonRecords;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.Layout;
+import org.parasift.io.internal.write.Csv;
+import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +77,7 @@ final class ClassifyCommand extends Verb {
 
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
 
-    private PhraseRules rules = PhraseRules.NONE;
+    private PhraseOptions.Phrases rules = new PhraseOptions.Phrases(List.of(), List.of());
 
     @Override
     int run() throws IOException {
@@ -99,24 +101,25 @@ final class ClassifyCommand extends Verb {
         if (to == To.LABELS && input.isLines() && rules.isEmpty()) {
             return new LineRun(console, input, classifier).run(out, files);
         }
+        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(classifier));
         boolean coloured = files == null && console.isColoured();
         DocumentRun run = new DocumentRun(console, input, files, files == null);
-        int code = run.run(document -> record(classifier, document, coloured), (document, record) -> out.write(record));
+        int code = run.run(document -> record(cleaner, document, coloured), (document, record) -> out.write(record));
         out.flush();
         run.sum();
         outcomes.tellLanguages(console);
         return code;
     }
 
-    private String record(ParagraphClassifier classifier, Document document, boolean coloured) {
+    private String record(ArticleCleaner cleaner, Document document, boolean coloured) {
         if (document instanceof Document.Text text) {
-            PhraseRules.Judged judged = rules.judge(classifier.forSite(text::site), text.article());
-            ArticleOutcomes.Outcome outcome = outcomes.add(judged.verdicts());
+            CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
+            outcomes.count(result);
             return switch (to) {
-                case CSV -> csv(text, judged);
-                case JSONL -> json(text, judged, outcome);
-                case TEXT -> aligned(text, judged, coloured);
-                case LABELS -> labels(judged.verdicts());
+                case CSV -> csv(text, result);
+                case JSONL -> json(text, result);
+                case TEXT -> aligned(text, result, coloured);
+                case LABELS -> labels(result.verdicts());
             };
         }
         String reason = document instanceof Document.Failed failure ? failure.reason() : "";
@@ -136,9 +139,9 @@ final class ClassifyCommand extends Verb {
         return line.substring(0, line.length() - 1) + "," + Csv.line(reason);
     }
 
-    private String csv(Document.Text document, PhraseRules.Judged judged) {
+    private String csv(Document.Text document, CleanedArticle result) {
         StringBuilder lines = new StringBuilder();
-        for (Verdict verdict : judged.verdicts()) {
+        for (Verdict verdict : result.verdicts()) {
             String line = Csv.line(
                     safe(document.id()),
                     verdict.paragraph().index(),
@@ -148,18 +151,23 @@ final class ClassifyCommand extends Verb {
                     Figures.probability(verdict.probability()),
                     verdict.decision(),
                     safe(document.article().text(verdict.paragraph())));
-            lines.append(rules.isEmpty() ? line : withReason(line, judged.reason(verdict)));
+            lines.append(
+                    rules.isEmpty()
+                            ? line
+                            : withReason(
+                                    line,
+                                    result.rule(verdict.paragraph().index()).orElse("")));
         }
         return lines.toString();
     }
 
-    private static String json(Document.Text document, PhraseRules.Judged judged, ArticleOutcomes.Outcome outcome) {
+    private static String json(Document.Text document, CleanedArticle result) {
         JsonWriter ours = JsonRecords.ok(document);
         if (document.origin().format() == Format.TEXT) {
             ours.put("layout", Layout.of(document.article()).field());
         }
         List<JsonWriter> paragraphs = new ArrayList<>();
-        for (Verdict verdict : judged.verdicts()) {
+        for (Verdict verdict : result.verdicts()) {
             JsonWriter paragraph = new JsonWriter()
                     .put("index", verdict.paragraph().index())
                     .put("start", verdict.paragraph().start())
@@ -167,26 +175,28 @@ final class ClassifyCommand extends Verb {
                     .put("label", verdict.label())
                     .putJson("probability", Figures.probability(verdict.probability()))
                     .put("decision", verdict.decision().toString());
-            String reason = judged.reason(verdict);
+            String reason = result.rule(verdict.paragraph().index()).orElse("");
             paragraphs.add((reason.isEmpty() ? paragraph : paragraph.put("reason", reason))
                     .put("text", document.article().text(verdict.paragraph())));
         }
         return JsonRecords.done(
-                document, Optional.empty(), JsonRecords.withOutcome(ours.put("paragraphs", paragraphs), outcome));
+                document,
+                Optional.empty(),
+                JsonRecords.withOutcome(ours.put("paragraphs", paragraphs), result.outcome()));
     }
 
-    private static String aligned(Document.Text document, PhraseRules.Judged judged, boolean coloured) {
+    private static String aligned(Document.Text document, CleanedArticle result, boolean coloured) {
         StringBuilder lines = new StringBuilder(document.id());
         if (document.origin().format() == Format.TEXT) {
             lines.append("  (").append(Layout.of(document.article()).words()).append(')');
         }
         lines.append('\n');
-        int width = judged.verdicts().stream()
+        int width = result.verdicts().stream()
                 .mapToInt(v -> v.label().length())
                 .max()
                 .orElse(0);
-        for (Verdict verdict : judged.verdicts()) {
-            String reason = judged.reason(verdict);
+        for (Verdict verdict : result.verdicts()) {
+            String reason = result.rule(verdict.paragraph().index()).orElse("");
             String index = Integer.toString(verdict.paragraph().index());
             lines.append(" ".repeat(Math.max(1, 5 - index.length())))
                     .append(index)

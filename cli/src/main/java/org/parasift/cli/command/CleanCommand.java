@@ -6,20 +6,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.Decision;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Verdict;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Format;
 import org.parasift.cli.output.ArticleOutcomes;
-import org.parasift.cli.output.Cleaner;
-import org.parasift.cli.output.JoinedTexts;
-import org.parasift.cli.output.JsonRecords;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.cli.output.RemovedRecord;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.io.internal.write.JsonRecords;
+import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,9 +89,7 @@ final class CleanCommand extends Verb {
             description = "Keep an article whole if less than this share of its text would stay, as 0.3.")
     private @Nullable Double least;
 
-    private ArticleOutcomes outcomes = new ArticleOutcomes(0);
-
-    private PhraseRules rules = PhraseRules.NONE;
+    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
 
     @Override
     int run() throws IOException {
@@ -106,26 +103,24 @@ final class CleanCommand extends Verb {
         check(!OutputOptions.isDash(removed) || !output.resume(), "--resume cannot continue --removed -");
         Model read = model.read(console);
         input.readFor(read);
-        rules = phrases.rules();
-        if (!read.labels().contains(read.policy().dropLabel()) && !rules.drops()) {
+        PhraseOptions.Phrases rules = phrases.rules();
+        if (!read.labels().contains(read.policy().dropLabel()) && rules.drop().isEmpty()) {
             throw new NoModelException(
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
                             + "); classify writes them, --drop names phrases to remove");
         }
-        ParagraphClassifier classifier = ParagraphClassifier.of(read);
+        ArticleCleaner cleaner =
+                rules.applyTo(ArticleCleaner.of(ParagraphClassifier.of(read))).keepAtLeast(least == null ? 0 : least);
         List<Path> others = removed == null || OutputOptions.isDash(removed) ? List.of() : List.of(removed);
-        if (least != null) {
-            outcomes = new ArticleOutcomes(least);
-        }
         Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
                 + rules.text() + (least == null ? "" : " keep " + least);
         int code;
         if (folder == null) {
-            code = output.run(console, others, how, files -> toOne(classifier, files));
+            code = output.run(console, others, how, files -> toOne(cleaner, files));
         } else {
             try (OutputFolder into = OutputFolder.open(folder, to == To.JSONL ? ".jsonl" : ".txt")) {
-                code = output.run(console, others, how, files -> toFolder(classifier, files, into));
+                code = output.run(console, others, how, files -> toFolder(cleaner, files, into));
             }
         }
         console.out().flush();
@@ -141,14 +136,14 @@ final class CleanCommand extends Verb {
         return files == null || OutputOptions.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
     }
 
-    private int toOne(ParagraphClassifier classifier, @Nullable OutputFiles files) throws IOException {
+    private int toOne(ArticleCleaner cleaner, @Nullable OutputFiles files) throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         RecordOutput out = own == null ? console.out() : own.out(0);
         RecordOutput spans = spans(files);
         JoinedTexts joined =
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
         DocumentRun run = new DocumentRun(console, input, files, own == null);
-        int code = run.run(document -> clean(classifier, document, ""), new DocumentRun.Sink<Cleaned>() {
+        int code = run.run(document -> clean(cleaner, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
                 out.write(spans == null && to == To.TEXT ? joined.next(cleaned.text()) : cleaned.text());
@@ -169,15 +164,14 @@ final class CleanCommand extends Verb {
         return code;
     }
 
-    private int toFolder(ParagraphClassifier classifier, @Nullable OutputFiles files, OutputFolder into)
-            throws IOException {
+    private int toFolder(ArticleCleaner cleaner, @Nullable OutputFiles files, OutputFolder into) throws IOException {
         RecordOutput spans = spans(files);
         boolean leave = output.resume() && spans == null;
         DocumentRun run = new DocumentRun(console, input, files, OutputOptions.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
                         ? new Cleaned("", "")
-                        : clean(classifier, document, into.name(document)),
+                        : clean(cleaner, document, into.name(document)),
                 new DocumentRun.Sink<Cleaned>() {
                     @Override
                     public void write(Document document, Cleaned cleaned) throws IOException {
@@ -203,30 +197,23 @@ final class CleanCommand extends Verb {
         return code;
     }
 
-    private Cleaned clean(ParagraphClassifier classifier, Document document, String file) {
+    private Cleaned clean(ArticleCleaner cleaner, Document document, String file) {
         if (document instanceof Document.Failed failure) {
             String line = to == To.JSONL ? JsonRecords.failed(failure.id(), failure.reason()) : "";
             return new Cleaned(line, removed == null ? "" : RemovedRecord.failed(failure, to == To.JSONL));
         }
         Document.Text text = (Document.Text) document;
-        ParagraphClassifier own = classifier.forSite(text::site);
-        PhraseRules.Judged judged = rules.judge(own, text.article());
-        List<Verdict> verdicts = judged.verdicts();
-        RemovedRecord record = new RemovedRecord(own, judged.reasons());
-        ArticleOutcomes.Outcome outcome = outcomes.add(verdicts);
-        boolean whole = outcome == ArticleOutcomes.Outcome.KEPT_WHOLE; // but for phrases to drop
-        List<Cleaner.Span> spans = Cleaner.spans(
-                text.article(),
-                i -> verdicts.get(i).decision() == Decision.DROP
-                        && (!whole || !judged.reasons().get(i).isEmpty()));
-        String rest = Cleaner.without(text.article(), spans);
+        CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
+        outcomes.count(result);
+        String rest = result.text();
         String marked = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest;
         boolean json = to == To.JSONL;
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String ended = lineEnded ? marked : marked + "\n";
-        JsonWriter ours = JsonRecords.withOutcome(JsonRecords.ok(text).put("removed", spans.size()), outcome);
+        JsonWriter ours =
+                JsonRecords.withOutcome(JsonRecords.ok(text).put("removed", result.removedCount()), result.outcome());
         return new Cleaned(
                 json ? JsonRecords.done(text, Optional.of(rest), ours) : ended,
-                removed == null ? "" : record.line(text, verdicts, spans, ended.length(), file, json));
+                removed == null ? "" : RemovedRecord.line(text, result.removed(), ended.length(), file, json));
     }
 }

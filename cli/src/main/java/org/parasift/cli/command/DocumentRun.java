@@ -10,14 +10,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Documents;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.Layout;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.Layout;
 import org.parasift.train.corpus.InputException;
 
 /**

@@ -3,11 +3,11 @@ package org.parasift.cli.command;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.cli.documents.Documents;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.LineBatches;
-import org.parasift.cli.documents.ReadOptions;
 import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.read.LineBatches;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -31,11 +31,11 @@ final class InputOptions extends ArticleOptions {
             names = "--largest-ratio",
             paramLabel = "N",
             description = "Refuse gzip that unpacks to more than N times its size (default: 200).")
-    private int largestRatio = ReadOptions.USUAL.largestRatio();
+    private int largestRatio = ReadOptions.DEFAULT.largestRatio();
 
     @Override
-    public ReadOptions options() {
-        return options(largestRatio);
+    public ReadOptions readOptions() {
+        return super.readOptions().withLargestRatio(Math.max(1, largestRatio));
     }
 
     /** At least one. */
@@ -50,11 +50,11 @@ final class InputOptions extends ArticleOptions {
 
     /** What is read and how: an interrupted run is continued with the same only. */
     String text() {
-        return names() + " " + options();
+        return names() + " " + readOptions();
     }
 
     Documents open(Console console) throws IOException {
-        return Documents.open(names(), options(), console.in());
+        return Documents.open(names(), readOptions(), console.in());
     }
 
     boolean isLines() {
@@ -62,6 +62,6 @@ final class InputOptions extends ArticleOptions {
     }
 
     LineBatches openLines(Console console) {
-        return new LineBatches(names(), options(), console.in());
+        return new LineBatches(names(), readOptions(), console.in());
     }
 }

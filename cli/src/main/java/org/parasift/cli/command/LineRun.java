@@ -12,13 +12,13 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
-import org.parasift.cli.documents.LineBatches;
-import org.parasift.cli.documents.LineCursor;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.train.corpus.InputException;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.read.LineBatches;
+import org.parasift.io.internal.read.LineCursor;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
@@ -122,7 +122,7 @@ final class LineRun {
             try {
                 session.open(cursor.text());
                 done.lines.writeBytes(labels.get(session.classify(0)));
-            } catch (InputException e) {
+            } catch (InvalidInputException e) {
                 fail(done, String.valueOf(e.getMessage()));
             }
         }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.TextDecoder;
@@ -41,14 +42,32 @@ final class PhraseOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
 
-    PhraseRules rules() throws IOException {
+    /** The phrases from all options and files. */
+    record Phrases(List<String> keep, List<String> drop) {
+        ArticleCleaner applyTo(ArticleCleaner cleaner) {
+            return cleaner.keep(keep.toArray(String[]::new)).drop(drop.toArray(String[]::new));
+        }
+
+        boolean isEmpty() {
+            return keep.isEmpty() && drop.isEmpty();
+        }
+
+        /** Identifies the rules in the checkpoint of an interrupted run. */
+        String text() {
+            Stream<String> all = Stream.concat(
+                    keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
+            return isEmpty() ? "" : " " + all.toList();
+        }
+    }
+
+    Phrases rules() throws IOException {
         for (String phrase : concat(keep, drop)) {
             if (isEmpty(phrase) && spec != null) {
                 throw new ParameterException(
                         spec.commandLine(), "'" + phrase + "' has no word (expected a phrase for --keep or --drop)");
             }
         }
-        return new PhraseRules(concat(keep, lines(keepFiles)), concat(drop, lines(dropFiles)));
+        return new Phrases(concat(keep, lines(keepFiles)), concat(drop, lines(dropFiles)));
     }
 
     private static List<String> concat(List<String> one, List<String> other) {

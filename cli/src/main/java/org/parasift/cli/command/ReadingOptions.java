@@ -4,8 +4,8 @@ import java.io.Serializable;
 import java.nio.charset.Charset;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.documents.Format;
-import org.parasift.cli.documents.ReadOptions;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
 import picocli.CommandLine.Option;
 
 /**
@@ -72,7 +72,7 @@ class ReadingOptions implements Serializable {
             paramLabel = "SIZE",
             converter = OptionValues.Size.class,
             description = "Refuse records that are larger, unpacked (default: 256m, or a 32nd of Java's memory).")
-    long largestRecord = ReadOptions.USUAL.largestRecord();
+    long largestRecord = ReadOptions.DEFAULT.largestRecord();
 
     Optional<Format> from() {
         return Optional.ofNullable(from);

@@ -16,6 +16,7 @@ import java.util.Base64;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.internal.write.OriginalText;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.parasift.cli.documents.Document;
-import org.parasift.cli.documents.Documents;
-import org.parasift.cli.documents.ReadOptions;
 import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
 import org.parasift.text.Article;
 import org.parasift.train.news.RawArticle;
 
@@ -22,7 +22,7 @@ final class UnlabelledArticles {
      */
     static List<RawArticle> read(Console console, List<String> names) throws IOException {
         List<RawArticle> articles = new ArrayList<>();
-        try (Documents documents = Documents.open(names, ReadOptions.USUAL, console.in())) {
+        try (Documents documents = Documents.open(names, ReadOptions.DEFAULT.withJoined(true), console.in())) {
             read(console, documents, false, text -> articles.add(article(text, articles.size())));
         }
         return articles;

@@ -1,79 +1,57 @@
 package org.parasift.cli.documents;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.parasift.text.Article;
-import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
-import org.parasift.train.io.Site;
 
-/** One record of input: an article, or the reason why there is none. */
+/**
+ * An article, or a record that could not be read.
+ *
+ * @deprecated Use {@link org.parasift.io.document.Document}.
+ */
+@Deprecated(since = "0.2.0")
 public sealed interface Document {
-    /** Names the record in every output. */
     String id();
 
-    /**
-     * An article from a text, or the reason why it is none.
-     *
-     * @param whole whether the text is one paragraph, line breaks and all
-     * @param where the text stands, for the message
-     */
     static Document of(String id, String text, boolean whole, String where, Origin origin) {
-        String trimmed = whole ? ParagraphSplitter.trim(text) : text;
-        Article article =
-                whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
-        return article.paragraphs().isEmpty()
-                ? new Failed(id, where + ": no paragraph (expected a line that is not blank)")
-                : new Text(id, article, origin);
+        return from(org.parasift.io.document.Document.of(id, text, whole, where, origin.toIo()));
     }
 
-    /** An article, and where it comes from. */
+    /** Converts from the current type. */
+    static Document from(org.parasift.io.document.Document document) {
+        if (document instanceof org.parasift.io.document.Document.Text text) {
+            return new Text(text.id(), text.article(), Origin.from(text.origin()));
+        }
+        var failed = (org.parasift.io.document.Document.Failed) document;
+        return new Failed(failed.id(), failed.reason(), failed.source());
+    }
+
     record Text(String id, Article article, Origin origin) implements Document {
-        /** The site that it is of, see {@link Site}; empty if nothing tells. */
         public String site() {
-            Map<String, String> members = new LinkedHashMap<>();
-            origin.json().ifPresent(line -> line.tree().properties().stream()
-                    .filter(member ->
-                            member.getValue().isTextual() || member.getValue().isNumber())
-                    .forEach(member ->
-                            members.put(member.getKey(), member.getValue().asText())));
-            return Site.of(members, id, origin.folder());
+            return toIo().site();
         }
 
-        /** The same for labelled data, which is divided by the column {@code site} as it is written. */
         public String labelledSite() {
-            return origin.json()
-                    .map(line -> line.tree().path("site").asText())
-                    .filter(site -> !site.isBlank())
-                    .orElseGet(this::site);
+            return toIo().labelledSite();
+        }
+
+        /** Converts to the current type. */
+        public org.parasift.io.document.Document.Text toIo() {
+            return new org.parasift.io.document.Document.Text(id, article, origin.toIo());
         }
     }
 
-    /**
-     * A record that cannot be processed.
-     *
-     * @param id names it as well as can be
-     * @param reason with the file's name and the line or byte
-     * @param source the bytes it consists of, in Base64, if they are one line of many; else empty
-     */
     record Failed(String id, String reason, String source) implements Document {
         public Failed(String id, String reason) {
             this(id, reason, "");
         }
+
+        /** Converts to the current type. */
+        public org.parasift.io.document.Document.Failed toIo() {
+            return new org.parasift.io.document.Document.Failed(id, reason, source);
+        }
     }
 
-    /**
-     * Where an article comes from.
-     *
-     * @param file as the user named it, or as it was found in a folder
-     * @param folder where in the folder that the user named the file was found, with a slash behind each name
-     * @param format what the file is
-     * @param byteOrderMark whether the text begins with one; it is not part of the article
-     * @param encoding the character set that gives the file's bytes again, if it is not UTF-8; else empty
-     * @param json the line it stands in, if it is a line of JSON
-     */
     record Origin(
             String file,
             String folder,
@@ -81,9 +59,19 @@ public sealed interface Document {
             boolean byteOrderMark,
             String encoding,
             Optional<JsonObject> json) {
-        /** The same, found in a folder. */
-        Origin in(String where) {
-            return new Origin(file, where, format, byteOrderMark, encoding, json);
+        private static Origin from(org.parasift.io.document.Document.Origin origin) {
+            return new Origin(
+                    origin.file(),
+                    origin.folder(),
+                    Format.from(origin.format()),
+                    origin.byteOrderMark(),
+                    origin.encoding(),
+                    origin.json());
+        }
+
+        private org.parasift.io.document.Document.Origin toIo() {
+            return new org.parasift.io.document.Document.Origin(
+                    file, folder, format.toIo(), byteOrderMark, encoding, json);
         }
     }
 }

@@ -3,220 +3,92 @@ package org.parasift.cli.documents;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
-import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.io.Decompression;
-import org.parasift.train.io.IoMessages;
-import org.parasift.train.io.JsonReader;
-import org.parasift.train.io.LookAhead;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
-import org.parasift.train.io.TableReader;
 
 /**
- * The records of files, folders and standard input, in the order they were named; folders in the order of their files'
- * names, with their sub-folders. Files are opened when their turn comes and read one record at a time, so inputs may be
- * larger than memory. Trouble with one record is a {@link Document.Failed} in its place, and the others follow; trouble
- * that ends a file is one too, and the next file follows. Owned by one thread.
+ * Iterates over the records of files and folders.
+ *
+ * @deprecated Use {@link org.parasift.io.ArticleIO}.
  */
+@Deprecated(since = "0.2.0")
 public final class Documents implements Iterator<Document>, Closeable {
-    /** What stands for standard input. */
-    public static final String STANDARD_INPUT = InputFiles.STANDARD_INPUT;
+    public static final String STANDARD_INPUT = org.parasift.io.Documents.STANDARD_INPUT;
 
-    private final ReadProgress share;
-    private final Deque<FolderFiles.Source> sources;
-    private final ReadOptions options;
-    private final Opener files;
-    private String name = "";
-    private String folder = "";
-    private @Nullable DocumentReader reader;
-    private @Nullable Document ahead;
-    private String blank = "";
-    private long replaced;
-    private final Notices notices;
+    private final org.parasift.io.Documents delegate;
 
     @FunctionalInterface
     public interface Opener {
-        /** The bytes of a file, packed as they are. */
         InputStream open(String name) throws IOException;
     }
 
-    private Documents(List<FolderFiles.Source> sources, ReadOptions options, Opener files, Notices notices) {
-        this.notices = notices;
-        this.share =
-                new ReadProgress(sources.stream().map(FolderFiles.Source::name).toList());
-        this.sources = new ArrayDeque<>(sources);
-        this.options = options;
-        this.files = files;
+    private Documents(org.parasift.io.Documents delegate) {
+        this.delegate = delegate;
     }
 
-    /**
-     * Looks into folders, opens nothing else.
-     *
-     * @param names files, folders and {@value #STANDARD_INPUT}
-     * @throws InputException if a folder has no article
-     */
     public static Documents open(List<String> names, ReadOptions options, InputStream standardInput)
             throws IOException {
-        List<FolderFiles.Source> sources = new ArrayList<>();
-        Notices notices = new Notices();
-        for (String name : names) {
-            if (!name.equals(STANDARD_INPUT) && Files.isDirectory(Path.of(name))) {
-                sources.addAll(FolderFiles.in(name, options.format(), notices));
-            } else {
-                sources.add(new FolderFiles.Source(name, ""));
-            }
+        try {
+            return new Documents(org.parasift.io.Documents.open(names, options.toIo(), standardInput));
+        } catch (InvalidInputException e) {
+            throw InputException.in(e.file(), e.problem());
         }
-        return new Documents(sources, options, name -> InputFiles.open(name, standardInput), notices);
     }
 
-    /** The records of files that stand elsewhere, or of parts of files, all of them in the folder {@code above/}. */
     public static Documents of(List<String> names, String above, ReadOptions options, Opener files) {
-        List<FolderFiles.Source> sources = names.stream()
-                .map(name -> new FolderFiles.Source(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
-                .toList();
-        return new Documents(sources, options, files, new Notices());
+        return new Documents(org.parasift.io.Documents.of(names, above, options.toIo(), name -> {
+            try {
+                return files.open(name);
+            } catch (InputException e) {
+                // An opener's InputException fails that file only.
+                String detail = String.valueOf(e.getMessage())
+                        .substring(e.file().length())
+                        .replaceFirst("^(:\\d+)?: ", "");
+                throw InvalidInputException.in(e.file(), new MalformedDataException(e.line(), detail));
+            }
+        }));
     }
 
-    /** Whether a file of a folder may hold records by its name; tables too, which {@link #open} leaves out. */
     public static boolean mayHoldRecords(String file) {
-        return Format.of(file).isPresent() || FolderFiles.hasNoSuffix(file);
+        return org.parasift.io.Documents.mayHoldRecords(file);
     }
 
-    /** Whether what bears this name in a folder is left out without a word, as {@code README} and hidden files are. */
     public static boolean isIgnored(String name) {
-        return FolderFiles.isIgnored(name);
-    }
-
-    @Override
-    public boolean hasNext() {
-        while (ahead == null && (reader != null || !sources.isEmpty())) {
-            ahead = advance();
-        }
-        return ahead != null;
+        return org.parasift.io.Documents.isIgnored(name);
     }
 
     @Override
     public Document next() {
-        if (!hasNext() || ahead == null) {
-            throw new NoSuchElementException("no more documents");
-        }
-        Document next = ahead;
-        ahead = null;
-        return next;
+        return Document.from(delegate.next());
     }
 
-    /** The next record of the file that is open, or of the next file; null if a file ends. */
-    private @Nullable Document advance() {
-        try {
-            if (reader == null) {
-                FolderFiles.Source source = sources.remove();
-                name = source.name();
-                folder = source.folder();
-                reader = openFile();
-            }
-            Document next = reader.next();
-            if (next == null) {
-                finish();
-            }
-            return next instanceof Document.Text text && !folder.isEmpty()
-                    ? new Document.Text(text.id(), text.article(), text.origin().in(folder))
-                    : next;
-        } catch (InputException e) {
-            return failed(String.valueOf(e.getMessage()));
-        } catch (MalformedDataException e) {
-            return failed(
-                    String.valueOf(InputException.in(InputFiles.shown(name), e).getMessage()));
-        } catch (UncheckedIOException e) {
-            IOException cause = e.getCause();
-            return failed(
-                    IoMessages.of(InputFiles.shown(name), cause == null ? new IOException(e.getMessage()) : cause));
-        } catch (IOException e) {
-            return failed(IoMessages.of(InputFiles.shown(name), e));
-        }
+    @Override
+    public boolean hasNext() {
+        return delegate.hasNext();
     }
 
-    private Document failed(String reason) {
-        try {
-            finish();
-        } catch (IOException e) {
-            // The file has failed already; that it does not even close adds nothing.
-            reader = null;
-        }
-        return new Document.Failed(InputFiles.id(name), reason);
-    }
-
-    private void finish() throws IOException {
-        DocumentReader done = reader;
-        reader = null;
-        if (done != null) {
-            replaced += done.replaced();
-            notices.addAll(done.notices);
-            blank = done.blank();
-            done.close();
-        }
-    }
-
-    private DocumentReader openFile() throws IOException {
-        InputStream raw = files.open(name);
-        try {
-            LookAhead in = new LookAhead(
-                    Decompression.open(share.counted(raw), name, options.largestRatio()),
-                    FormatDetector.HEAD,
-                    options.format().isEmpty());
-            Format format = FormatDetector.detect(in.head(), name, options);
-            String shown = InputFiles.shown(name);
-            return switch (format) {
-                case TEXT, HTML, XML, MHTML -> new WholeFile(in, name, format, options);
-                case CSV, TSV ->
-                    new Records(new TableReader(in, options.ofRecords(shown, false)), name, format, options);
-                case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
-                case JSONL ->
-                    new Records(
-                            new JsonReader(in, options.ofRecords(shown, !options.joined()), blank),
-                            name,
-                            format,
-                            options);
-                case WARC -> new WarcDocuments(in, name, options);
-            };
-        } catch (IOException | RuntimeException e) {
-            raw.close();
-            throw e;
-        }
-    }
-
-    /** How many malformed sequences have been replaced so far. */
     public long replaced() {
-        return replaced;
+        return delegate.replaced();
     }
 
-    /** What else the user should know of the files that have been read. */
     public Notices notices() {
-        return notices;
+        return delegate.notices();
     }
 
-    /** Blank lines of JSONL after the last record read, as they stand in the file. */
     public String blank() {
-        return blank;
+        return delegate.blank();
     }
 
-    /** How much of all files has been read, 0 to 1; negative if their size is not known. */
     public double share() {
-        return share.share();
+        return delegate.share();
     }
 
     @Override
     public void close() throws IOException {
-        sources.clear();
-        finish();
+        delegate.close();
     }
 }

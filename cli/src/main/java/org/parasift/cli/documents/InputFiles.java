@@ -1,36 +1,15 @@
 package org.parasift.cli.documents;
 
-import java.io.FileInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-
-/** Files and standard input by the names that the user gives them. */
+/**
+ * Names inputs in messages.
+ *
+ * @deprecated Use {@link org.parasift.io.ArticleIO}.
+ */
+@Deprecated(since = "0.2.0")
 public final class InputFiles {
-    /** What stands for standard input. */
-    static final String STANDARD_INPUT = "-";
-
     private InputFiles() {}
 
-    /** What messages call an input. */
     public static String shown(String name) {
-        return name.equals(STANDARD_INPUT) ? "standard input" : name;
-    }
-
-    /** What names the record of a file: its name without folders and suffixes. */
-    static String id(String name) {
-        return Format.withoutSuffix(name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1));
-    }
-
-    static InputStream open(String name, InputStream standardInput) throws IOException {
-        if (name.equals(STANDARD_INPUT)) {
-            return standardInput;
-        }
-        Path file = Path.of(name);
-        // Only the old class reads pipes: the stream of Files asks them where it stands.
-        return Files.isRegularFile(file) || !Files.exists(file)
-                ? Files.newInputStream(file)
-                : new FileInputStream(file.toFile());
+        return org.parasift.io.internal.read.InputFiles.shown(name);
     }
 }

@@ -1,38 +1,28 @@
 package org.parasift.cli.documents;
 
-import java.util.List;
-import java.util.Locale;
 import org.parasift.text.Article;
-import org.parasift.text.Paragraph;
 
-/** What sets the paragraphs of a plain text apart. The paragraphs are the same either way. */
+/**
+ * The paragraph separators of a plain text.
+ *
+ * @deprecated Use {@link org.parasift.io.document.Layout}.
+ */
+@Deprecated(since = "0.2.0")
 public enum Layout {
-    /** There is but one. */
     ONE_PARAGRAPH,
-    /** A blank line before each. */
     BLANK_LINES,
-    /** A bare newline before each. */
     BARE_NEWLINES,
-    /** Blank lines between some, bare newlines between others. */
     BOTH;
 
-    /** The layout of an article with at least one paragraph. */
     public static Layout of(Article article) {
-        List<Paragraph> paragraphs = article.paragraphs();
-        int blocks = paragraphs.get(paragraphs.size() - 1).block() + 1;
-        if (paragraphs.size() == 1) {
-            return ONE_PARAGRAPH;
-        }
-        return blocks == paragraphs.size() ? BLANK_LINES : blocks == 1 ? BARE_NEWLINES : BOTH;
+        return valueOf(org.parasift.io.document.Layout.of(article).name());
     }
 
-    /** As a person says it: {@code blank lines}. */
     public String words() {
-        return this == BOTH ? "blank lines and bare newlines" : field().replace('-', ' ');
+        return org.parasift.io.document.Layout.valueOf(name()).words();
     }
 
-    /** As a field has it: {@code blank-lines}. */
     public String field() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return org.parasift.io.document.Layout.valueOf(name()).field();
     }
 }

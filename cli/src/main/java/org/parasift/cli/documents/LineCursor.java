@@ -1,85 +1,38 @@
 package org.parasift.cli.documents;
 
-import java.nio.charset.StandardCharsets;
-import org.parasift.text.ParagraphSplitter;
+import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
-/** Walks over the lines of a batch. Owned by one thread. */
+/**
+ * Iterates over the lines of a batch.
+ *
+ * @deprecated Use {@link org.parasift.io.ArticleIO}.
+ */
+@Deprecated(since = "0.2.0")
 public final class LineCursor {
-    private final LineBatches.Batch batch;
-    private final TextDecoder decoder;
-    private final Notices notices;
-    private long line;
-    private int start;
-    private int end;
-    private int next;
-    private boolean plain;
+    private final org.parasift.io.internal.read.LineCursor delegate;
 
-    /** Before the first line; the decoder counts what it replaces, and notices hear what else the user should know. */
     public LineCursor(LineBatches.Batch batch, TextDecoder decoder, Notices notices) {
-        this.batch = batch;
-        this.notices = notices;
-        this.decoder = decoder;
-        this.line = batch.line() - 1;
+        var lines = new org.parasift.io.internal.read.LineBatches.Batch(
+                batch.name(), batch.line(), batch.bytes(), batch.failure(), batch.largest());
+        delegate = new org.parasift.io.internal.read.LineCursor(lines, decoder, notices);
     }
 
-    /** Goes to the next line; false if there is none. */
     public boolean advance() {
-        byte[] bytes = batch.bytes();
-        if (next == bytes.length) {
-            return false;
-        }
-        line++;
-        start = next;
-        end = start;
-        // Below 0 at the end if a byte is beyond ASCII or NUL, which have to be looked at.
-        int odd = 0;
-        while (end < bytes.length && bytes[end] != '\n') {
-            odd |= bytes[end] | (bytes[end] - 1);
-            end++;
-        }
-        plain = odd >= 0;
-        next = Math.min(bytes.length, end + 1);
-        if (end > start && bytes[end - 1] == '\r') {
-            end--;
-        }
-        return true;
+        return delegate.advance();
     }
 
-    /** The number of the line in its file, counted from 1. */
     public long line() {
-        return line;
+        return delegate.line();
     }
 
-    /** The text of the line, trimmed; {@link InputException} if it is too large, blank, or no text. */
     public String text() {
-        if (end - start > batch.largest()) {
-            throw new InputException(
-                    batch.name(),
-                    line,
-                    "a record of more than " + batch.largest() + " bytes",
-                    "less; see --largest-record");
+        try {
+            return delegate.text();
+        } catch (InvalidInputException e) {
+            throw InputException.in(e.file(), e.problem());
         }
-        String decoded;
-        if (plain) {
-            decoded = new String(batch.bytes(), start, end - start, StandardCharsets.ISO_8859_1);
-        } else {
-            try {
-                decoded = decoder.decode(batch.bytes(), start, end, 0);
-            } catch (MalformedDataException e) {
-                throw InputException.in(batch.name() + ":" + line, e);
-            }
-            if (decoder.guessed()) {
-                notices.add(TextDecoder.GUESSED, batch.name() + ":" + line);
-            }
-        }
-        String text = ParagraphSplitter.trim(decoded);
-        if (text.isEmpty()) {
-            throw new InputException(batch.name(), line, "a blank line", "a text");
-        }
-        return text;
     }
 }

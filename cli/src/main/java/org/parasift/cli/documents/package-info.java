@@ -1,6 +1,6 @@
 /**
- * What the verbs read. Start with {@link org.parasift.cli.documents.Documents}: files, folders and standard input in,
- * one {@link org.parasift.cli.documents.Document} after the other out, each an article or the reason why there is none.
+ * Keeps the reading API of version 0.1.0 working. Every type forwards to {@code parasift-io}; new code should use
+ * {@link org.parasift.io.ArticleIO}.
  */
 @NullMarked
 package org.parasift.cli.documents;

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import org.parasift.cli.documents.Document;
+import org.parasift.io.document.Document;
 import org.parasift.text.Article;
 
 /**

@@ -3,6 +3,7 @@ package org.parasift.cli.output;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.Basis;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
 
@@ -11,7 +12,12 @@ import org.parasift.classify.Verdict;
  * lost silently. Thread-safe.
  */
 public final class ArticleOutcomes {
-    /** What becomes of an article as a whole. */
+    /**
+     * The result for an article as a whole.
+     *
+     * @deprecated Use {@link org.parasift.classify.Outcome}.
+     */
+    @Deprecated(since = "0.2.0")
     public enum Outcome {
         /** Most of its text stays. */
         USUAL,
@@ -42,36 +48,49 @@ public final class ArticleOutcomes {
         this.least = least;
     }
 
-    public synchronized Outcome add(List<Verdict> verdicts) {
-        long all = 0;
+    /**
+     * Counts an article and returns its outcome.
+     *
+     * @deprecated Use {@link #count}.
+     */
+    @Deprecated(since = "0.2.0")
+    public Outcome add(List<Verdict> verdicts) {
+        var outcome = org.parasift.classify.Outcome.of(verdicts, least);
+        tally(outcome, verdicts);
+        return Outcome.valueOf(outcome.name());
+    }
+
+    /** Counts a cleaned article. */
+    public void count(CleanedArticle article) {
+        tally(article.outcome(), article.verdicts());
+    }
+
+    private synchronized void tally(org.parasift.classify.Outcome outcome, List<Verdict> verdicts) {
+        switch (outcome) {
+            case USUAL -> {}
+            case UNKNOWN_LANGUAGE -> otherLanguage++;
+            case KEPT_WHOLE -> whole++;
+            case EMPTIED -> {
+                emptied++;
+                countTopic(verdicts);
+            }
+            case MOSTLY_DROPPED -> {
+                mostlyDropped++;
+                countTopic(verdicts);
+            }
+        }
+    }
+
+    /** Counts the article as off-topic if the topic filter accounts for most of the removed text. */
+    private void countTopic(List<Verdict> verdicts) {
         long dropped = 0;
         long subject = 0;
-        boolean unknown = true;
         for (Verdict verdict : verdicts) {
             int chars = verdict.paragraph().length();
-            all += chars;
             dropped += verdict.decision() == Decision.DROP ? chars : 0;
             subject += verdict.basis() == Basis.SUBJECT ? chars : 0;
-            unknown &= verdict.basis() == Basis.UNKNOWN_LANGUAGE;
-        }
-        if (unknown) {
-            otherLanguage++;
-            return Outcome.UNKNOWN_LANGUAGE;
-        }
-        if (all - dropped < least * all) {
-            whole++;
-            return Outcome.KEPT_WHOLE;
-        }
-        if (2 * dropped <= all) {
-            return Outcome.USUAL;
         }
         forSubject += 2 * subject > dropped ? 1 : 0;
-        if (dropped == all) {
-            emptied++;
-            return Outcome.EMPTIED;
-        }
-        mostlyDropped++;
-        return Outcome.MOSTLY_DROPPED;
     }
 
     /** Says how many articles in other languages there were. */

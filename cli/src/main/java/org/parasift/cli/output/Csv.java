@@ -1,23 +1,15 @@
 package org.parasift.cli.output;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import org.apache.commons.csv.CSVFormat;
-
-/** Writes CSV by RFC 4180, with line feeds: a value is quoted when it must be. */
+/**
+ * Formats CSV rows.
+ *
+ * @deprecated Use {@link org.apache.commons.csv.CSVFormat}.
+ */
+@Deprecated(since = "0.2.0")
 public final class Csv {
-    private static final CSVFormat FORMAT =
-            CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();
-
     private Csv() {}
 
     public static String line(Object... values) {
-        StringBuilder line = new StringBuilder();
-        try {
-            FORMAT.printRecord(line, values);
-        } catch (IOException e) {
-            throw new UncheckedIOException("a StringBuilder takes everything", e);
-        }
-        return line.toString();
+        return org.parasift.io.internal.write.Csv.line(values);
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.cli.output;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.io.internal.write.Decimals;
 
 /** Formats numbers, the same in every locale. */
 public final class Figures {
@@ -11,11 +12,9 @@ public final class Figures {
 
     private Figures() {}
 
-    /** A probability with six decimals; without the format machinery, for it is written for every paragraph. */
+    /** A probability with six decimals. */
     public static String probability(double value) {
-        long millionths = Math.round(value * 1_000_000);
-        String digits = Long.toString(1_000_000 + millionths % 1_000_000);
-        return millionths / 1_000_000 + "." + digits.substring(1);
+        return Decimals.probability(value);
     }
 
     /** A score with three decimals. */

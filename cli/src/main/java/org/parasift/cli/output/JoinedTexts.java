@@ -1,21 +1,19 @@
 package org.parasift.cli.output;
 
-/** Joins texts that are written one after the other: each begins on a line of its own, and only the first keeps its byte order mark. */
+/**
+ * Joins consecutive texts.
+ *
+ * @deprecated Use {@link org.parasift.io.ArticleIO}.
+ */
+@Deprecated(since = "0.2.0")
 public final class JoinedTexts {
-    private boolean first;
-    private boolean lineOpen;
+    private final org.parasift.io.internal.write.JoinedTexts delegate;
 
-    /** The next text is the first, or stands behind others, the last of which may end within a line. */
     public JoinedTexts(boolean first, boolean lineOpen) {
-        this.first = first;
-        this.lineOpen = lineOpen;
+        delegate = new org.parasift.io.internal.write.JoinedTexts(first, lineOpen);
     }
 
-    /** What is to be written for the next text. */
     public String next(String text) {
-        String joined = (lineOpen ? "\n" : "") + (!first && text.startsWith("\uFEFF") ? text.substring(1) : text);
-        lineOpen = joined.isEmpty() ? lineOpen : !joined.endsWith("\n");
-        first = false;
-        return joined;
+        return delegate.next(text);
     }
 }

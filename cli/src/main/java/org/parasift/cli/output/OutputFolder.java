@@ -9,7 +9,7 @@ import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
-import org.parasift.cli.documents.Document;
+import org.parasift.io.document.Document;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
 
@@ -58,6 +58,19 @@ public final class OutputFolder implements AutoCloseable {
             name.append(plain && !(i == 0 && c == '.') ? c : '_');
         }
         return where + fitting(name.toString(), id) + suffix;
+    }
+
+    /**
+     * Returns a record's file name.
+     *
+     * @deprecated Use {@link #name(Document)}.
+     */
+    @Deprecated(since = "0.2.0")
+    public String name(org.parasift.cli.documents.Document document) {
+        return name(
+                document instanceof org.parasift.cli.documents.Document.Text text
+                        ? text.toIo()
+                        : new Document.Failed(document.id(), ""));
     }
 
     /** A name that systems accept, which count bytes; one that is cut ends with a hash, so that ids stay apart. */

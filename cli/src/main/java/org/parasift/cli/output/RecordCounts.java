@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.parasift.train.io.IoMessages;
 
 /**
  * Counts the records that a verb reads, and says at its end how many were skipped and failed, and why: {@code 97 records read,
@@ -44,7 +45,7 @@ public final class RecordCounts {
 
     /** What a message has in common with others on failures of the same kind. */
     public static String cause(String message) {
-        return message.replaceFirst("^.*?: (\\S+: )*", "").replaceFirst(";.*| \\(.*| at \\w+ \\d+.*", "");
+        return IoMessages.cause(message);
     }
 
     /** Some of the records failed in an interrupted run, which told why. */

@@ -12,6 +12,7 @@ import org.parasift.classify.Probabilities;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Paragraph;
 
+@SuppressWarnings("deprecation") // covers the released method too
 class ArticleOutcomesTest {
     private static final Probabilities ANY =
             ParagraphClassifier.builtIn().classifyText("").probabilities();

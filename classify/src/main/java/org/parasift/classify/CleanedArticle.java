@@ -1,0 +1,101 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.ParagraphCuts;
+import org.parasift.text.Article;
+
+/** The result of {@link ArticleCleaner#clean(String)}. Immutable and thread-safe. */
+public final class CleanedArticle {
+    private final Article original;
+    private final ParagraphClassifier classifier;
+    private final List<Verdict> verdicts;
+    private final List<String> rules;
+    private final Outcome outcome;
+    private final List<ParagraphCuts.Span> cuts;
+
+    private @Nullable List<RemovedSpan> removed;
+
+    CleanedArticle(Article original, ParagraphClassifier classifier, PhraseRules.Result result, double keepAtLeast) {
+        this.original = original;
+        this.classifier = classifier;
+        this.verdicts = Collections.unmodifiableList(result.verdicts());
+        this.rules = result.reasons();
+        this.outcome = Outcome.of(verdicts, keepAtLeast);
+        this.cuts = ParagraphCuts.spans(original, this::isRemoved);
+    }
+
+    private boolean isRemoved(int paragraph) {
+        return verdicts.get(paragraph).decision() == Decision.DROP
+                && (outcome != Outcome.KEPT_WHOLE || !rules.get(paragraph).isEmpty());
+    }
+
+    /** {@return the original text without the removed spans} */
+    public String text() {
+        return ParagraphCuts.without(original, cuts);
+    }
+
+    /**
+     * Returns the removed spans with their reasons, which are computed on the first call.
+     *
+     * @return non-overlapping spans in text order
+     */
+    public synchronized List<RemovedSpan> removed() {
+        if (removed == null) {
+            removed = cuts.isEmpty() ? List.of() : explain();
+        }
+        return removed;
+    }
+
+    /** {@return the number of removed paragraphs, without computing reasons} */
+    public int removedCount() {
+        return cuts.size();
+    }
+
+    /** {@return what happened to the article as a whole} */
+    public Outcome outcome() {
+        return outcome;
+    }
+
+    /** {@return the article before cleaning} */
+    public Article original() {
+        return original;
+    }
+
+    /** {@return one prediction per paragraph, with phrase rules applied} */
+    public List<Verdict> verdicts() {
+        return verdicts;
+    }
+
+    /**
+     * Returns the phrase rule that decided a paragraph.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return the rule, such as {@code phrase: sign up}, or empty if the model decided
+     */
+    public Optional<String> rule(int paragraph) {
+        return Optional.of(rules.get(paragraph)).filter(rule -> !rule.isEmpty());
+    }
+
+    private List<RemovedSpan> explain() {
+        List<Explanation> explanations = classifier.explain(
+                original, cuts.stream().map(ParagraphCuts.Span::paragraph).toList());
+        List<RemovedSpan> spans = new ArrayList<>();
+        for (ParagraphCuts.Span cut : cuts) {
+            int index = cut.paragraph().index();
+            Explanation why = explanations.get(spans.size());
+            String reason =
+                    rule(index).or(() -> why.mainReason().map(Reason::summary)).orElse("");
+            spans.add(new RemovedSpan(
+                    verdicts.get(index),
+                    cut.start(),
+                    cut.end(),
+                    original.text().substring(cut.start(), cut.end()),
+                    reason));
+        }
+        return List.copyOf(spans);
+    }
+}

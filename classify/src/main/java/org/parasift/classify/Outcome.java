@@ -1,0 +1,52 @@
+package org.parasift.classify;
+
+import java.util.List;
+import java.util.Locale;
+
+/** Summarizes what cleaning does to an article as a whole. */
+public enum Outcome {
+    /** At least half of the text is kept. */
+    USUAL,
+    /** Every paragraph is removed. */
+    EMPTIED,
+    /** More than half of the text is removed. */
+    MOSTLY_DROPPED,
+    /** The article is kept because too little would remain; see {@link ArticleCleaner#keepAtLeast}. */
+    KEPT_WHOLE,
+    /** The article is kept because the model was not trained on its language. */
+    UNKNOWN_LANGUAGE;
+
+    /**
+     * Derives the outcome from an article's predictions.
+     *
+     * @param verdicts one prediction per paragraph
+     * @param keepAtLeast the minimum fraction of characters that must remain
+     * @return the outcome
+     */
+    public static Outcome of(List<Verdict> verdicts, double keepAtLeast) {
+        long all = 0;
+        long dropped = 0;
+        boolean unknown = !verdicts.isEmpty();
+        for (Verdict verdict : verdicts) {
+            int chars = verdict.paragraph().length();
+            all += chars;
+            dropped += verdict.decision() == Decision.DROP ? chars : 0;
+            unknown &= verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+        }
+        if (unknown) {
+            return UNKNOWN_LANGUAGE;
+        }
+        if (all - dropped < keepAtLeast * all) {
+            return KEPT_WHOLE;
+        }
+        if (2 * dropped <= all) {
+            return USUAL;
+        }
+        return dropped == all ? EMPTIED : MOSTLY_DROPPED;
+    }
+
+    /** {@return the name used in JSONL and Spark output, such as <code>mostly-dropped</code>} */
+    public String field() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,138 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.parasift.text.Article;
+import org.parasift.token.TokenizedArticle;
+import org.parasift.token.Tokenizer;
+import org.parasift.token.Tokens;
+
+/**
+ * Phrases by which paragraphs are kept or dropped whatever the model says. A phrase is found where its words stand in a row,
+ * each as a whole; letter case, accents' form, invisible marks and what stands between words do not matter. A paragraph with
+ * a phrase to keep stays although it has one to drop. Thread-safe.
+ */
+final class PhraseRules {
+    static final PhraseRules NONE = new PhraseRules(List.of(), List.of());
+
+    /** By their first word. */
+    private final Map<Long, List<Phrase>> phrases = new HashMap<>();
+
+    final List<String> keep;
+    final List<String> drop;
+
+    /** A phrase with the hashes of its words; of several in a paragraph the one of the least rank counts. */
+    private record Phrase(boolean keep, String text, int rank, List<Long> words) {}
+
+    /** What a model and the phrases say of an article; a reason is the phrase that decided, or empty. */
+    record Result(List<Verdict> verdicts, List<String> reasons) {}
+
+    /** Phrases to keep and to drop, each with a word; of those that a paragraph has the first is its reason. */
+    PhraseRules(List<String> keep, List<String> drop) {
+        this.keep = List.copyOf(keep);
+        this.drop = List.copyOf(drop);
+        int rank = 0;
+        for (String text : keep) {
+            add(true, text, rank++);
+        }
+        for (String text : drop) {
+            add(false, text, rank++);
+        }
+    }
+
+    private void add(boolean keep, String text, int rank) {
+        Tokens tokens = new Tokens();
+        Tokenizer.standard().tokenize(text, 0, text.length(), tokens);
+        if (tokens.size() == 0) {
+            throw new IllegalArgumentException("'" + text + "' has no word");
+        }
+        List<Long> words =
+                IntStream.range(0, tokens.size()).mapToObj(tokens::hash).toList();
+        phrases.computeIfAbsent(words.get(0), first -> new ArrayList<>())
+                .add(new Phrase(keep, text.strip(), rank, words));
+    }
+
+    private boolean isEmpty() {
+        return phrases.isEmpty();
+    }
+
+    /**
+     * Has a model judge an article, and the phrases have the last word. There the label agrees with the decision, with
+     * probability 1; where the model has no label for it, it stays.
+     */
+    Result classify(ParagraphClassifier classifier, Article article) {
+        List<Verdict> verdicts = new ArrayList<>(classifier.classify(article));
+        List<String> reasons = new ArrayList<>();
+        for (Optional<Phrase> deciding : deciding(article)) {
+            reasons.add(deciding.map(phrase -> "phrase: " + phrase.text).orElse(""));
+            if (deciding.isPresent()) {
+                int p = reasons.size() - 1;
+                Verdict old = verdicts.get(p);
+                boolean keep = deciding.get().keep;
+                verdicts.set(
+                        p,
+                        new Verdict(
+                                old.paragraph(),
+                                label(old, classifier.model().policy().dropLabel(), keep),
+                                1,
+                                keep ? Decision.KEEP : Decision.DROP,
+                                old.probabilities(),
+                                Basis.PARAGRAPH));
+            }
+        }
+        return new Result(verdicts, reasons);
+    }
+
+    /** The phrase that decides on each paragraph, if one does. */
+    private List<Optional<Phrase>> deciding(Article article) {
+        int paragraphs = article.paragraphs().size();
+        if (isEmpty()) {
+            return Collections.nCopies(paragraphs, Optional.empty());
+        }
+        TokenizedArticle tokenized = TokenizedArticle.of(article, Tokenizer.standard());
+        List<Optional<Phrase>> found = new ArrayList<>(paragraphs);
+        for (int p = 0; p < paragraphs; p++) {
+            Optional<Phrase> best = Optional.empty();
+            for (int i = tokenized.first(p); i < tokenized.end(p); i++) {
+                for (Phrase phrase : phrases.getOrDefault(tokenized.tokens().hash(i), List.of())) {
+                    if ((best.isEmpty() || phrase.rank < best.get().rank)
+                            && stands(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
+                        best = Optional.of(phrase);
+                    }
+                }
+            }
+            found.add(best);
+        }
+        return found;
+    }
+
+    private static boolean stands(List<Long> words, Tokens tokens, int from, int end) {
+        if (words.size() > end - from) {
+            return false;
+        }
+        for (int i = 0; i < words.size(); i++) {
+            if (tokens.hash(from + i) != words.get(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static String label(Verdict old, String dropLabel, boolean keep) {
+        List<String> labels = old.probabilities().labels();
+        if (!labels.contains(dropLabel) || old.label().equals(dropLabel) != keep) {
+            return old.label();
+        }
+        return keep
+                ? labels.stream()
+                        .filter(label -> !label.equals(dropLabel))
+                        .max((one, other) -> Double.compare(old.probability(one), old.probability(other)))
+                        .orElse(dropLabel)
+                : dropLabel;
+    }
+}

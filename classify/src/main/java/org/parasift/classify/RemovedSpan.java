@@ -1,0 +1,12 @@
+package org.parasift.classify;
+
+/**
+ * A removed paragraph, together with the line breaks removed with it.
+ *
+ * @param verdict the prediction for the paragraph
+ * @param start the offset in the original text, in UTF-16 code units
+ * @param end the end offset, exclusive
+ * @param text the removed text
+ * @param reason the phrase rule or the strongest feature that caused the removal
+ */
+public record RemovedSpan(Verdict verdict, int start, int end, String text, String reason) {}

@@ -1,0 +1,89 @@
+package org.parasift.io.document;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.Site;
+
+/** One record of input: an article, or the reason why there is none. */
+public sealed interface Document {
+    /** Names the record in every output. */
+    String id();
+
+    /**
+     * An article from a text, or the reason why it is none.
+     *
+     * @param whole whether the text is one paragraph, line breaks and all
+     * @param where the text stands, for the message
+     */
+    static Document of(String id, String text, boolean whole, String where, Origin origin) {
+        String trimmed = whole ? ParagraphSplitter.trim(text) : text;
+        Article article =
+                whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
+        return article.paragraphs().isEmpty()
+                ? new Failed(id, where + ": no paragraph (expected a line that is not blank)")
+                : new Text(id, article, origin);
+    }
+
+    /** An article, and where it comes from. */
+    record Text(String id, Article article, Origin origin) implements Document {
+        /** The site that it is of, see {@link Site}; empty if nothing tells. */
+        public String site() {
+            Map<String, String> members = new LinkedHashMap<>();
+            origin.json().ifPresent(line -> line.tree().properties().stream()
+                    .filter(member ->
+                            member.getValue().isTextual() || member.getValue().isNumber())
+                    .forEach(member ->
+                            members.put(member.getKey(), member.getValue().asText())));
+            return Site.of(members, id, origin.folder());
+        }
+
+        /** The same for labelled data, which is divided by the column {@code site} as it is written. */
+        public String labelledSite() {
+            return origin.json()
+                    .map(line -> line.tree().path("site").asText())
+                    .filter(site -> !site.isBlank())
+                    .orElseGet(this::site);
+        }
+    }
+
+    /**
+     * A record that cannot be processed.
+     *
+     * @param id names it as well as can be
+     * @param reason with the file's name and the line or byte
+     * @param source the bytes it consists of, in Base64, if they are one line of many; else empty
+     */
+    record Failed(String id, String reason, String source) implements Document {
+        public Failed(String id, String reason) {
+            this(id, reason, "");
+        }
+    }
+
+    /**
+     * Where an article comes from.
+     *
+     * @param file as the user named it, or as it was found in a folder
+     * @param folder where in the folder that the user named the file was found, with a slash behind each name
+     * @param format what the file is
+     * @param byteOrderMark whether the text begins with one; it is not part of the article
+     * @param encoding the character set that gives the file's bytes again, if it is not UTF-8; else empty
+     * @param json the line it stands in, if it is a line of JSON
+     */
+    record Origin(
+            String file,
+            String folder,
+            Format format,
+            boolean byteOrderMark,
+            String encoding,
+            Optional<JsonObject> json) {
+        /** The same, found in a folder. */
+        public Origin in(String where) {
+            return new Origin(file, where, format, byteOrderMark, encoding, json);
+        }
+    }
+}

@@ -1,0 +1,243 @@
+package org.parasift.io.document;
+
+import java.io.Serializable;
+import java.nio.charset.Charset;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.RecordOptions;
+
+/**
+ * Controls how input is read. Instances are immutable: start from {@link #DEFAULT} and derive copies.
+ *
+ * <pre>{@code
+ * ReadOptions options = ReadOptions.DEFAULT.withText("body").withFormat(Format.CSV);
+ * }</pre>
+ */
+public final class ReadOptions implements Serializable {
+    /** The options that the command line uses when none is given. */
+    public static final ReadOptions DEFAULT = new ReadOptions(new Values());
+
+    private static final long serialVersionUID = 1;
+
+    /** Never modified after construction. */
+    private final Values values;
+
+    private static final class Values implements Serializable, Cloneable {
+        private static final long serialVersionUID = 1;
+
+        private @Nullable Format format;
+        private boolean lenient;
+        private String article = "article";
+        private String paragraph = "paragraph";
+        private boolean joined;
+        private String text = "text";
+        private String id = "id";
+        private boolean whole;
+        private long largestRecord = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 32);
+        private int largestRatio = 200;
+        private boolean wholeRecords;
+        private @Nullable String encoding;
+        private boolean columns;
+        private long firstLine = 1;
+
+        Values copy() {
+            try {
+                return (Values) clone();
+            } catch (CloneNotSupportedException e) {
+                throw new AssertionError(e);
+            }
+        }
+    }
+
+    private ReadOptions(Values values) {
+        this.values = values;
+    }
+
+    /** Returns the format of every file; by default it is detected from content and name. */
+    public Optional<Format> format() {
+        return Optional.ofNullable(values.format);
+    }
+
+    /** Returns a copy with the given {@link #format()}; null restores detection. */
+    public ReadOptions withFormat(@Nullable Format format) {
+        return with(copy -> copy.format = format);
+    }
+
+    /** Returns whether malformed UTF-8 and NUL are replaced with U+FFFD instead of failing the record. */
+    public boolean lenient() {
+        return values.lenient;
+    }
+
+    /** Returns a copy with the given {@link #lenient()}. */
+    public ReadOptions withLenient(boolean lenient) {
+        return with(copy -> copy.lenient = lenient);
+    }
+
+    /** Returns the column that identifies the article when each row is a paragraph. */
+    public String article() {
+        return values.article;
+    }
+
+    /** Returns a copy with the given {@link #article()}. */
+    public ReadOptions withArticle(String article) {
+        return with(copy -> copy.article = article);
+    }
+
+    /** Returns the column that holds the paragraph number. */
+    public String paragraph() {
+        return values.paragraph;
+    }
+
+    /** Returns a copy with the given {@link #paragraph()}. */
+    public ReadOptions withParagraph(String paragraph) {
+        return with(copy -> copy.paragraph = paragraph);
+    }
+
+    /** Returns whether JSON objects that are paragraphs are grouped into articles. */
+    public boolean joined() {
+        return values.joined;
+    }
+
+    /** Returns a copy with the given {@link #joined()}. */
+    public ReadOptions withJoined(boolean joined) {
+        return with(copy -> copy.joined = joined);
+    }
+
+    /** Returns the column or field that holds the text. */
+    public String text() {
+        return values.text;
+    }
+
+    /** Returns a copy with the given {@link #text()}. */
+    public ReadOptions withText(String text) {
+        return with(copy -> copy.text = text);
+    }
+
+    /** Returns the column or field that identifies the record. */
+    public String id() {
+        return values.id;
+    }
+
+    /** Returns a copy with the given {@link #id()}. */
+    public ReadOptions withId(String id) {
+        return with(copy -> copy.id = id);
+    }
+
+    /** Returns whether every text is a single paragraph, line breaks included. */
+    public boolean whole() {
+        return values.whole;
+    }
+
+    /** Returns a copy with the given {@link #whole()}. */
+    public ReadOptions withWhole(boolean whole) {
+        return with(copy -> copy.whole = whole);
+    }
+
+    /** Returns the maximum decompressed size of a record in bytes; by default 256 MiB or 1/32 of the heap if less. */
+    public long largestRecord() {
+        return values.largestRecord;
+    }
+
+    /** Returns a copy with the given {@link #largestRecord()}. */
+    public ReadOptions withLargestRecord(long largestRecord) {
+        return with(copy -> copy.largestRecord = largestRecord);
+    }
+
+    /** Returns the maximum decompression ratio; 200 by default. */
+    public int largestRatio() {
+        return values.largestRatio;
+    }
+
+    /** Returns a copy with the given {@link #largestRatio()}. */
+    public ReadOptions withLargestRatio(int largestRatio) {
+        return with(copy -> copy.largestRatio = largestRatio);
+    }
+
+    /** Returns whether a text in a table or in JSON is a single paragraph. */
+    public boolean wholeRecords() {
+        return values.wholeRecords;
+    }
+
+    /** Returns a copy with the given {@link #wholeRecords()}. */
+    public ReadOptions withWholeRecords(boolean wholeRecords) {
+        return with(copy -> copy.wholeRecords = wholeRecords);
+    }
+
+    /** Returns the charset of the input; by default it is detected. */
+    public Optional<Charset> encoding() {
+        return Optional.ofNullable(values.encoding).map(Charset::forName);
+    }
+
+    /** Returns a copy with the given {@link #encoding()}; null restores detection. */
+    public ReadOptions withEncoding(@Nullable Charset encoding) {
+        return with(copy -> copy.encoding = encoding == null ? null : encoding.name());
+    }
+
+    /** Returns whether table rows keep all their columns, as a JSON object. */
+    public boolean columns() {
+        return values.columns;
+    }
+
+    /** Returns a copy with the given {@link #columns()}. */
+    public ReadOptions withColumns(boolean columns) {
+        return with(copy -> copy.columns = columns);
+    }
+
+    /** Returns the number of the first line, when the input is part of a larger file. */
+    public long firstLine() {
+        return values.firstLine;
+    }
+
+    /** Returns a copy with the given {@link #firstLine()}. */
+    public ReadOptions withFirstLine(long firstLine) {
+        return with(copy -> copy.firstLine = firstLine);
+    }
+
+    /** Returns options that keep all columns and read JSONL from the given line, or a whole file if it is 0. */
+    public ReadOptions fromLine(long line) {
+        return (line == 0 ? this : withFormat(Format.JSONL)).withColumns(true).withFirstLine(Math.max(1, line));
+    }
+
+    /**
+     * Returns the equivalent options for the table and JSON parsers.
+     *
+     * @param file the name to use in messages
+     * @param apart whether records stay separate even if they are paragraphs of one article
+     */
+    public RecordOptions ofRecords(String file, boolean apart) {
+        Map<Field, String> fields = new EnumMap<>(
+                Map.of(Field.TEXT, text(), Field.ID, id(), Field.ARTICLE, article(), Field.PARAGRAPH, paragraph()));
+        return new RecordOptions(
+                file,
+                new FieldNames(fields),
+                encoding(),
+                lenient(),
+                largestRecord(),
+                HtmlText::ofValue,
+                apart,
+                columns(),
+                firstLine());
+    }
+
+    private ReadOptions with(Consumer<Values> change) {
+        Values copy = values.copy();
+        change.accept(copy);
+        return new ReadOptions(copy);
+    }
+
+    /** Lists all options. Checkpoints of interrupted runs store this text, so it must stay stable. */
+    @Override
+    public String toString() {
+        return "ReadOptions[format=" + format() + ", lenient=" + lenient() + ", article=" + article() + ", paragraph="
+                + paragraph() + ", joined=" + joined() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
+                + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
+                + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
+                + "]";
+    }
+}

@@ -1,0 +1,39 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.JsonReader;
+import org.parasift.train.io.LookAhead;
+import org.parasift.train.io.TableReader;
+
+/** Selects the reader for a file. */
+public final class DocumentReaders {
+    private DocumentReaders() {}
+
+    /**
+     * Decompresses a stream, detects its format and opens the matching reader.
+     *
+     * @param blank the blank lines that ended the previous file
+     */
+    public static DocumentReader open(InputStream raw, String name, ReadOptions options, String blank)
+            throws IOException {
+        LookAhead in = new LookAhead(
+                Decompression.open(raw, name, options.largestRatio()),
+                FormatDetector.HEAD,
+                options.format().isEmpty());
+        Format format = FormatDetector.detect(in.head(), name, options);
+        String shown = InputFiles.shown(name);
+        return switch (format) {
+            case TEXT, HTML, XML, MHTML -> new WholeFile(in, name, format, options);
+            case CSV, TSV -> new Records(new TableReader(in, options.ofRecords(shown, false)), name, format, options);
+            case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
+            case JSONL ->
+                new Records(
+                        new JsonReader(in, options.ofRecords(shown, !options.joined()), blank), name, format, options);
+            case WARC -> new WarcDocuments(in, name, options);
+        };
+    }
+}

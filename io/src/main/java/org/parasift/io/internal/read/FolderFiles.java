@@ -1,0 +1,125 @@
+package org.parasift.io.internal.read;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.train.io.Notices;
+
+/**
+ * The articles of a folder and its sub-folders, in the order of their names. Links are followed. Hidden files are left out
+ * without a word, and so are {@code labels.csv}, {@code README} and what systems leave behind; other files that are left out
+ * are told.
+ */
+public final class FolderFiles extends SimpleFileVisitor<Path> {
+    private static final Set<String> NO_ARTICLES = Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX");
+
+    /** No other names in capitals: {@code NATO.md} is an article. */
+    private static final Pattern ABOUT_THE_FOLDER =
+            Pattern.compile("(README|LICEN[CS]E|NOTICE|COPYING|COPYRIGHT|AUTHORS"
+                    + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
+
+    private static final Pattern SUFFIX = Pattern.compile("\\.(?![0-9]+$)[A-Za-z0-9~]{1,8}$");
+
+    private final Path folder;
+    private final Optional<Format> asked;
+    private final List<Path> files = new ArrayList<>();
+    private final List<Path> others = new ArrayList<>();
+
+    /** A file to read, and where in the folder that the user named it was found, with a slash behind each name. */
+    public record Source(String name, String folder) {}
+
+    private FolderFiles(Path folder, Optional<Format> asked) {
+        this.folder = folder;
+        this.asked = asked;
+    }
+
+    /** The articles of a folder, of one format if one is asked for; {@link InvalidInputException} if there are none. */
+    public static List<Source> in(String name, Optional<Format> asked, Notices notices) throws IOException {
+        FolderFiles found = new FolderFiles(Path.of(name), asked);
+        Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
+        if (found.files.isEmpty()) {
+            String first = found.others.isEmpty() ? "" : "; name such files as " + Collections.min(found.others);
+            throw new InvalidInputException(
+                    name, 0, "a folder without articles", "text, pages, JSON, XML or crawls in it" + first);
+        }
+        Collections.sort(found.others);
+        found.others.forEach(
+                other -> notices.skip("a file of another kind", "; name such files to read them", other.toString()));
+        return found.files.stream()
+                .map(Path::toString)
+                .sorted()
+                .map(file -> new Source(file, found.between(file)))
+                .toList();
+    }
+
+    private String between(String file) {
+        Path parent = folder.relativize(Path.of(file)).getParent();
+        return parent == null ? "" : parent.toString().replace(File.separatorChar, '/') + "/";
+    }
+
+    private boolean isIgnored(Path path) {
+        return !path.equals(folder) && isIgnored(String.valueOf(path.getFileName()));
+    }
+
+    /** Whether what bears this name in a folder is no article, whatever its format. */
+    public static boolean isIgnored(String name) {
+        return name.startsWith(".")
+                || NO_ARTICLES.contains(name)
+                || ABOUT_THE_FOLDER.matcher(name).matches();
+    }
+
+    /** Whether a name says nothing of a format, as {@code part-00000}. */
+    public static boolean hasNoSuffix(String name) {
+        return !SUFFIX.matcher(name).find();
+    }
+
+    @Override
+    public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
+        return isIgnored(path) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+    }
+
+    @Override
+    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        // A link that is still one here leads nowhere, which is told when it is opened.
+        if ((attributes.isRegularFile() || attributes.isSymbolicLink()) && !isIgnored(file)) {
+            (isWanted(String.valueOf(file.getFileName())) ? files : others).add(file);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+
+    private boolean isWanted(String name) {
+        Optional<Format> format = Format.of(name);
+        if (format.isEmpty()) {
+            return hasNoSuffix(name);
+        }
+        boolean text = format.get() == Format.TEXT && asked.equals(Optional.of(Format.LINES));
+        return asked.isEmpty() ? format.get().inFolders() : format.equals(asked) || text;
+    }
+
+    /** A file that cannot be read is a failure when its turn comes; a link to a folder around it leads nowhere new. */
+    @Override
+    public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+        if (file.equals(folder)) {
+            throw e;
+        }
+        if (!(e instanceof FileSystemLoopException) && !isIgnored(file)) {
+            files.add(file);
+        }
+        return FileVisitResult.CONTINUE;
+    }
+}

@@ -1,0 +1,211 @@
+package org.parasift.io.internal.read;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.train.io.DataReaders;
+import org.parasift.train.io.EncodedInput;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.UnsupportedFormat;
+
+/**
+ * What a file is, by what stands at its beginning; its suffix decides where that says nothing. What may be one thing as well
+ * as another is refused with the option that decides it.
+ */
+final class FormatDetector {
+    /** So many bytes are looked at. */
+    static final int HEAD = 1 << 13;
+
+    private static final Pattern PAGE = Pattern.compile("(?is)<(!doctype\\s+html|html)\\b.*");
+
+    private static final Pattern PART_OF_PAGE = Pattern.compile(
+            "(?is)<(head|body|title|meta|link|script|style|div|p|h[1-6]|article|section|main|header|table|ul|ol|span|a|b|strong"
+                    + "|center|font|img|br)(\\s[^<>]*)?/?>.*");
+
+    private static final Pattern XML = Pattern.compile(
+            "(?s)<(!DOCTYPE\\s+[a-zA-Z_]|[a-zA-Z_][\\w.:-]*(\\s+[\\w.:-]+\\s*=\\s*(\"[^\"]*\"|'[^']*'))*\\s*>).*");
+
+    private static final Pattern ARC = Pattern.compile("filedesc:\\S* \\S+ \\d{8,14} .*");
+    private static final Pattern MESSAGE_FIELD = Pattern.compile("[A-Za-z][A-Za-z0-9-]*:( .*)?");
+    private static final Pattern MESSAGE_TYPE = Pattern.compile("(?im)^content-type:\\s*(multipart|text)/");
+
+    /** A name of up to three words, quoted or not. */
+    private static final Pattern COLUMN =
+            Pattern.compile("\"?([\\p{L}_#][\\p{L}\\p{N}_.-]*( [\\p{L}\\p{N}_.-]+){0,2})?\"?");
+
+    private static final Pattern MARKDOWN = Pattern.compile("(?i)\\.(md|markdown)(\\.\\w+)?$");
+
+    private static final List<String> SEPARATORS = List.of("\t", ",", ";", "|");
+
+    private static final Set<String> TEXT_COLUMNS = Set.of("text", "body", "content", "maintext", "articletext");
+
+    private static final Set<String> OTHER_COLUMNS = Set.of(
+            "id", "label", "article", "paragraph", "title", "headline", "url", "date", "source", "site", "author");
+
+    /** So many lines may stand above the header of a table. */
+    private static final int MOST_TITLES = 5;
+
+    private FormatDetector() {}
+
+    /** What a file is that begins so; {@link MalformedDataException} if it is not read or may be several things. */
+    static Format detect(byte[] head, String name, ReadOptions options) {
+        UnsupportedFormat.refuse(head); // whatever the user says that it is
+        if (options.format().isPresent()) {
+            return options.format().get();
+        }
+        Optional<Format> named = Format.of(name);
+        String start = start(head);
+        // Markdown may begin with an element of HTML.
+        boolean markdown = MARKDOWN.matcher(name).find();
+        Optional<Format> found = byContent(start, markdown);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        boolean markup = start.indexOf('<') >= 0 || start.indexOf('&') >= 0;
+        Format likely = named.orElse(Format.TEXT);
+        if (likely == Format.TEXT || (likely == Format.HTML && !start.isEmpty() && !markup)) {
+            return table(start, options).orElse(Format.TEXT);
+        }
+        boolean json = start.startsWith("{") || start.startsWith("[");
+        return likely == Format.JSONL && !json ? knownTable(start, options).orElse(likely) : likely;
+    }
+
+    /** The first characters, as far as the search for ASCII needs them. */
+    private static String start(byte[] head) {
+        boolean little = EncodedInput.begins(head, 0xFF, 0xFE) || (head.length > 1 && head[0] != 0 && head[1] == 0);
+        boolean big = EncodedInput.begins(head, 0xFE, 0xFF) || (head.length > 1 && head[0] == 0 && head[1] != 0);
+        Charset set =
+                little ? StandardCharsets.UTF_16LE : big ? StandardCharsets.UTF_16BE : StandardCharsets.ISO_8859_1;
+        return new String(head, set)
+                .replaceFirst("\\A(\u00EF\u00BB\u00BF|\uFEFF)", "")
+                .stripLeading();
+    }
+
+    /** What a text or a body is that says so itself. */
+    static Optional<Format> byContent(byte[] head) {
+        return byContent(start(Arrays.copyOf(head, Math.min(HEAD, head.length))), false);
+    }
+
+    private static Optional<Format> byContent(String start, boolean markdown) {
+        if (start.startsWith("WARC/") || ARC.matcher(firstLine(start)).matches()) {
+            return Optional.of(Format.WARC);
+        }
+        if (DataReaders.beginsJson(start)) {
+            return Optional.of(Format.JSONL);
+        }
+        String markup = withoutComments(start);
+        if (PAGE.matcher(markup).matches()) {
+            return Optional.of(Format.HTML);
+        }
+        if (start.startsWith("<?xml")) {
+            return Optional.of(Format.XML);
+        }
+        if (!markdown && markup.startsWith("<") && markup.contains("</")) {
+            return PART_OF_PAGE.matcher(markup).matches()
+                    ? Optional.of(Format.HTML)
+                    : XML.matcher(markup).matches() ? Optional.of(Format.XML) : Optional.empty();
+        }
+        return isMessage(start) ? Optional.of(Format.MHTML) : Optional.empty();
+    }
+
+    /** Markup from its first element or document type on. */
+    private static String withoutComments(String markup) {
+        String rest = markup;
+        while (rest.startsWith("<!--") || rest.startsWith("<?")) {
+            String end = rest.startsWith("<?") ? ">" : "-->";
+            int at = rest.indexOf(end);
+            rest = at < 0 ? "" : rest.substring(at + end.length()).stripLeading();
+        }
+        return rest;
+    }
+
+    private static boolean isMessage(String start) {
+        if (!MESSAGE_FIELD.matcher(firstLine(start)).matches()) {
+            return false;
+        }
+        Matcher end = MimeMessage.END_OF_HEADER.matcher(start);
+        String header = end.find() ? start.substring(0, end.start()) : "";
+        return MESSAGE_TYPE.matcher(header).find()
+                && header.toLowerCase(Locale.ROOT).contains("mime-version:");
+    }
+
+    private static String firstLine(String start) {
+        return start.lines().findFirst().orElse("");
+    }
+
+    /** A table if the first line names a column with the text; what looks like another table is refused. */
+    private static Optional<Format> table(String start, ReadOptions options) {
+        Optional<Format> known = knownTable(start, options);
+        if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header))) {
+            throw new MalformedDataException(0, "what may be a table", "a text; see --from csv and --from text");
+        }
+        return known;
+    }
+
+    private static Optional<Format> knownTable(String start, ReadOptions options) {
+        Optional<Format> table = knownHeader(start, options, false);
+        String rest = start;
+        for (int titles = 0; table.isEmpty() && titles < MOST_TITLES && rest.indexOf('\n') >= 0; titles++) {
+            rest = rest.substring(rest.indexOf('\n') + 1).stripLeading();
+            table = knownHeader(rest, options, true);
+        }
+        return table;
+    }
+
+    /** The kind of table that begins here; below other lines only a header that names two usual columns counts. */
+    private static Optional<Format> knownHeader(String start, ReadOptions options, boolean below) {
+        for (List<String> header : headers(start)) {
+            List<String> plain = header.stream().map(FormatDetector::plain).toList();
+            boolean text =
+                    plain.contains(plain(options.text())) || plain.stream().anyMatch(TEXT_COLUMNS::contains);
+            boolean usual = plain.stream().anyMatch(OTHER_COLUMNS::contains);
+            if (text && (below ? usual && !isProse(header) : usual || !isProse(header))) {
+                return Optional.of(firstLine(start).indexOf('\t') >= 0 ? Format.TSV : Format.CSV);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** "Text, photos and video" is no header. */
+    private static boolean isProse(List<String> header) {
+        return header.stream().anyMatch(column -> column.startsWith(" "));
+    }
+
+    /** The columns that the first line names, by each separator that makes it a header and the next line a row. */
+    private static List<List<String>> headers(String start) {
+        List<String> lines = start.lines()
+                .filter(line ->
+                        !line.isBlank() && !line.toLowerCase(Locale.ROOT).startsWith("sep="))
+                .limit(2)
+                .toList();
+        List<List<String>> headers = new ArrayList<>();
+        for (String separator : SEPARATORS) {
+            if (lines.size() == 2
+                    && lines.get(0).contains(separator)
+                    && lines.get(1).contains(separator)) {
+                List<String> columns = List.of(lines.get(0).split(Pattern.quote(separator), -1));
+                int values = lines.get(1).split(Pattern.quote(separator), -1).length;
+                boolean names = columns.stream()
+                        .allMatch(column -> COLUMN.matcher(column.strip()).matches());
+                if (names && values >= columns.size()) {
+                    headers.add(columns);
+                }
+            }
+        }
+        return headers;
+    }
+
+    private static String plain(String column) {
+        return column.toLowerCase(Locale.ROOT).replaceAll("[\"\\s_-]", "");
+    }
+}

@@ -1,0 +1,110 @@
+package org.parasift.io.internal.read;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Decompression;
+
+/** What a server has answered, as a crawler stored it; {@link #content} is what the page's author wrote. */
+@SuppressWarnings("ArrayRecordComponent") // answers are not compared
+record HttpResponse(int status, Map<String, String> fields, byte[] body) {
+    private static final Pattern STATUS = Pattern.compile("HTTP\\S* +(\\d{3})\\b.*");
+
+    /** Whether bytes begin like an answer. */
+    static boolean isAnswer(byte[] block) {
+        return new String(block, 0, Math.min(4, block.length), StandardCharsets.ISO_8859_1).equals("HTTP");
+    }
+
+    /** Takes an answer apart; lines of the header that are out of shape are passed over. */
+    static HttpResponse parse(byte[] block) throws IOException {
+        int next = lineEnd(block, 0);
+        Matcher status = STATUS.matcher(line(block, 0, next));
+        if (!status.matches()) {
+            throw new IOException("no status (expected HTTP/1.1 200 or the like)");
+        }
+        Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        while (next < block.length) {
+            int end = lineEnd(block, next);
+            String line = line(block, next, end);
+            next = end;
+            if (line.isEmpty()) {
+                break;
+            }
+            int colon = line.indexOf(':');
+            if (colon > 0) {
+                String value = line.substring(colon + 1).strip();
+                fields.merge(line.substring(0, colon).strip(), value, (one, other) -> one + ", " + other);
+            }
+        }
+        return new HttpResponse(
+                Integer.parseInt(status.group(1)), fields, Arrays.copyOfRange(block, next, block.length));
+    }
+
+    private static int lineEnd(byte[] block, int from) {
+        int end = from;
+        while (end < block.length && block[end] != '\n') {
+            end++;
+        }
+        return Math.min(block.length, end + 1);
+    }
+
+    private static String line(byte[] block, int from, int to) {
+        return new String(block, from, to - from, StandardCharsets.ISO_8859_1).stripTrailing();
+    }
+
+    /**
+     * A field of the header, whose name may be in any letter case; empty without it. Values of fields that stand there twice
+     * are joined by commas.
+     */
+    String field(String name) {
+        return fields.getOrDefault(name, "");
+    }
+
+    /** The body as the page's author wrote it; {@link IOException} if it is damaged, cut off or too large. */
+    byte[] content(ReadOptions options) throws IOException {
+        boolean chunked = field("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked");
+        byte[] sent = chunked ? joined(body) : body;
+        if (sent.length == 0) {
+            return sent;
+        }
+        try (InputStream in = Decompression.openBody(sent, field("Content-Encoding"), options.largestRatio())) {
+            return DocumentReader.readAll(in, options);
+        }
+    }
+
+    /** The chunks of a body in one; a body that a crawler has joined already stays as it is. */
+    private static byte[] joined(byte[] chunks) throws IOException {
+        ByteArrayOutputStream joined = new ByteArrayOutputStream(chunks.length);
+        int next = 0;
+        while (next < chunks.length) {
+            int end = lineEnd(chunks, next);
+            String size = line(chunks, next, end).replaceFirst(";.*", "").strip();
+            if (!size.matches("[0-9a-fA-F]{1,7}")) {
+                if (next == 0) {
+                    return chunks;
+                }
+                throw new IOException("a malformed chunk (size '" + size + "')");
+            }
+            int length = Integer.parseInt(size, 16);
+            if (length == 0) {
+                return joined.toByteArray();
+            }
+            if (length > chunks.length - end) {
+                throw new EOFException(
+                        "truncated body (" + (chunks.length - end) + " bytes of a chunk of " + length + ")");
+            }
+            joined.write(chunks, end, length);
+            next = lineEnd(chunks, end + length);
+        }
+        return joined.toByteArray();
+    }
+}

@@ -1,0 +1,171 @@
+package org.parasift.io.internal.read;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.EncodedInput;
+import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.RecordOptions;
+
+/**
+ * The lines of files and standard input as the bytes they are, many at a time: what {@code Documents} is for records, for
+ * programs that want nothing but speed. Files are opened when their turn comes; a file that cannot be read, or not to its
+ * end, gives a batch that says so in its place. Owned by one thread.
+ */
+public final class LineBatches implements Closeable {
+    private static final int SIZE = 1 << 18;
+
+    private final Deque<String> names;
+    private final ReadProgress share;
+    private final ReadOptions options;
+    private final InputStream standardInput;
+    private String name = "";
+    private @Nullable InputStream in;
+    private byte[] buffer = new byte[SIZE];
+    private int held;
+    private long line;
+
+    /** The lines of these files, of {@value InputFiles#STANDARD_INPUT} too; opens nothing yet. */
+    public LineBatches(List<String> names, ReadOptions options, InputStream standardInput) {
+        this.names = new ArrayDeque<>(names);
+        this.share = new ReadProgress(names);
+        this.options = options;
+        this.standardInput = standardInput;
+    }
+
+    /**
+     * Whole lines that follow each other; the last of a file may have no end.
+     *
+     * @param name the file, as messages call it
+     * @param line the number of the first line in its file, counted from 1; 0 if not a line but the file has failed
+     * @param bytes the lines with their ends; not to be changed
+     * @param failure why there is no line here: one was too large, or the file cannot be read on; empty if there are lines
+     * @param largest most bytes that a line may have
+     */
+    @SuppressWarnings("ArrayRecordComponent") // batches are not compared
+    public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {}
+
+    /** The lines of a stream that is open. */
+    static LineBatches over(InputStream open, String name, ReadOptions options) throws IOException {
+        LineBatches batches = new LineBatches(List.of(), options, open);
+        batches.name = name;
+        batches.begin(open);
+        return batches;
+    }
+
+    /** The next batch; null at the end. */
+    public @Nullable Batch next() {
+        while (true) {
+            try {
+                if (in == null && names.isEmpty()) {
+                    return null;
+                }
+                Batch batch = read();
+                if (batch != null) {
+                    return batch;
+                }
+            } catch (IOException e) {
+                held = 0;
+                in = null;
+                return failed(0, IoMessages.of(InputFiles.shown(name), e));
+            }
+        }
+    }
+
+    private Batch failed(long number, String reason) {
+        return new Batch(InputFiles.shown(name), number, new byte[0], Optional.of(reason), options.largestRecord());
+    }
+
+    /** How much of all files has been read, 0 to 1; negative if their size is not known. */
+    public double share() {
+        return share.share();
+    }
+
+    /** What the buffer takes of the file that is open, or of the next one; null at the end of a file. */
+    private @Nullable Batch read() throws IOException {
+        InputStream open = in == null ? openNext() : in;
+        while (true) {
+            held += open.readNBytes(buffer, held, buffer.length - held);
+            boolean ended = held < buffer.length;
+            int end = ended ? held : afterLastLine();
+            if (end > 0) {
+                Batch batch = new Batch(
+                        InputFiles.shown(name),
+                        line + 1,
+                        Arrays.copyOf(buffer, end),
+                        Optional.empty(),
+                        options.largestRecord());
+                for (byte b : batch.bytes()) {
+                    line += b == '\n' ? 1 : 0;
+                }
+                System.arraycopy(buffer, end, buffer, 0, held - end);
+                held -= end;
+                return batch;
+            }
+            if (ended) {
+                in = null;
+                open.close();
+                return null;
+            }
+            if (buffer.length > options.largestRecord()) {
+                return withoutLine(open);
+            }
+            buffer = Arrays.copyOf(buffer, 2 * buffer.length);
+        }
+    }
+
+    /** Passes over a line that is too large, of which the buffer is full; what follows it is kept. */
+    private Batch withoutLine(InputStream open) throws IOException {
+        line++;
+        int end = 0;
+        do {
+            held = open.readNBytes(buffer, 0, buffer.length);
+            end = 0;
+            while (end < held && buffer[end] != '\n') {
+                end++;
+            }
+        } while (end == held && held == buffer.length);
+        int next = Math.min(held, end + 1);
+        System.arraycopy(buffer, next, buffer, 0, held - next);
+        held -= next;
+        return failed(
+                line, InputFiles.shown(name) + ":" + line + ": " + RecordOptions.tooLarge(options.largestRecord()));
+    }
+
+    private InputStream openNext() throws IOException {
+        name = names.remove();
+        line = 0;
+        InputStream raw = InputFiles.open(name, standardInput);
+        return begin(Decompression.open(share.counted(raw), name, options.largestRatio()));
+    }
+
+    private InputStream begin(InputStream open) throws IOException {
+        in = EncodedInput.open(open, options.encoding());
+        held = 0;
+        return in;
+    }
+
+    private int afterLastLine() {
+        int end = held;
+        while (end > 0 && buffer[end - 1] != '\n') {
+            end--;
+        }
+        return end;
+    }
+
+    @Override
+    public void close() throws IOException {
+        names.clear();
+        if (in != null) {
+            in.close();
+        }
+    }
+}

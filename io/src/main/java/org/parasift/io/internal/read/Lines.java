@@ -1,0 +1,43 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.text.Article;
+import org.parasift.train.io.Notices;
+
+/** A text a line, each an article of one paragraph. A blank or malformed line is a failed record, and the next follows. */
+final class Lines extends DocumentReader {
+    private final LineBatches batches;
+    private @Nullable LineCursor cursor;
+
+    Lines(LineBatches batches, String name, ReadOptions options) {
+        super(batches, name, options, new Notices());
+        this.batches = batches;
+    }
+
+    @Override
+    public @Nullable Document next() throws IOException {
+        while (cursor == null || !cursor.advance()) {
+            LineBatches.Batch batch = batches.next();
+            if (batch == null) {
+                return null;
+            }
+            if (batch.failure().isPresent()) {
+                String id = InputFiles.id(name) + (batch.line() > 0 ? ":" + batch.line() : "");
+                return new Document.Failed(id, batch.failure().get());
+            }
+            cursor = new LineCursor(batch, decoder, notices);
+        }
+        String id = InputFiles.id(name) + ":" + cursor.line();
+        try {
+            return new Document.Text(id, Article.of(id, List.of(cursor.text())), origin(Format.LINES));
+        } catch (InvalidInputException e) {
+            return new Document.Failed(id, String.valueOf(e.getMessage()));
+        }
+    }
+}

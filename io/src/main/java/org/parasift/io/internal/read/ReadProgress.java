@@ -1,0 +1,53 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.parasift.train.io.CountedInput;
+
+/** How much of some files has been read. Owned by one thread. */
+public final class ReadProgress {
+    private final List<String> names;
+    private long before;
+    private CountedInput now = new CountedInput(InputStream.nullInputStream());
+    private long all;
+
+    /** Of files and {@value InputFiles#STANDARD_INPUT}; looks at none of them yet. */
+    public ReadProgress(List<String> names) {
+        this.names = List.copyOf(names);
+    }
+
+    /** The bytes of one of the files as they are on disk, counted when they are read. */
+    public InputStream counted(InputStream raw) {
+        before += now.count();
+        now = new CountedInput(raw);
+        return now;
+    }
+
+    /** 0 to 1; negative if the size of a file is not known. */
+    public double share() {
+        if (all == 0) {
+            all = size();
+        }
+        return all < 0 ? -1 : Math.min(1, (double) (before + now.count()) / Math.max(1, all));
+    }
+
+    /** The bytes of all files; -1 if one of them is a stream or cannot be asked. */
+    private long size() {
+        long size = 0;
+        for (String name : names) {
+            Path file = Path.of(name);
+            if (name.equals(InputFiles.STANDARD_INPUT) || !Files.isRegularFile(file)) {
+                return -1;
+            }
+            try {
+                size += Files.size(file);
+            } catch (IOException e) {
+                return -1;
+            }
+        }
+        return size;
+    }
+}

@@ -1,0 +1,181 @@
+package org.parasift.io.internal.read;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.io.Charsets;
+import org.parasift.train.io.Notices;
+
+/**
+ * The pages of a WARC or ARC file and the texts of a WET file, named by their addresses. Requests, metadata, and answers that
+ * are no page are passed over. A page that cannot be read is a failure in its place.
+ */
+final class WarcDocuments extends DocumentReader {
+    private static final Pattern CHARSET = Pattern.compile("(?i)\\bcharset\\s*=\\s*[\"']?\\s*([^\\s\"';,]+)");
+
+    private final WarcRecords records;
+
+    /** Pages in several records that lack their last one, by the identifier of the first. */
+    private final Map<String, Segments> open = new LinkedHashMap<>();
+
+    /** Bytes that these take. */
+    private long held;
+
+    private static final class Segments {
+        final WarcRecords.Entry first;
+        final ByteArrayOutputStream block = new ByteArrayOutputStream();
+
+        Segments(WarcRecords.Entry first) {
+            this.first = first;
+        }
+
+        long size() {
+            return first.size() + (long) block.size();
+        }
+    }
+
+    WarcDocuments(InputStream in, String name, ReadOptions options) {
+        super(in, name, options, new Notices());
+        this.records = new WarcRecords(in, options.largestRecord());
+    }
+
+    @Override
+    public @Nullable Document next() throws IOException {
+        while (held <= options.largestRecord()) {
+            WarcRecords.Entry record = records.next();
+            if (record == null) {
+                return open.isEmpty() ? null : unfinished();
+            }
+            Optional<Document> document =
+                    record.wrong().isEmpty() ? document(record) : Optional.of(failed(address(record), record.wrong()));
+            if (document.isPresent()) {
+                if (document.get() instanceof Document.Text
+                        && !record.field("WARC-Truncated").isEmpty()) {
+                    notices.add("a page that the crawler has cut off, read as far as it goes", address(record));
+                }
+                return document.get();
+            }
+        }
+        return unfinished();
+    }
+
+    /** Gives up the page that has waited longest for its last segment. */
+    private Document unfinished() {
+        Iterator<Segments> eldest = open.values().iterator();
+        Segments page = eldest.next();
+        eldest.remove();
+        held -= page.size();
+        return failed(address(page.first), "a page in segments, of which the last is missing");
+    }
+
+    private String address(WarcRecords.Entry record) {
+        String address = record.field("WARC-Target-URI").replaceAll("^<|>$", "");
+        return address.isEmpty() ? InputFiles.id(name) : address;
+    }
+
+    private Document failed(String id, String reason) {
+        return new Document.Failed(id, InputFiles.shown(name) + ": " + id + ": " + reason);
+    }
+
+    private Optional<Document> document(WarcRecords.Entry record) {
+        if (record.field("WARC-Segment-Number").isEmpty()) {
+            return document(record, record.block());
+        }
+        String origin = record.field("WARC-Segment-Origin-ID");
+        String page = origin.isEmpty() ? record.field("WARC-Record-ID") : origin;
+        Segments segments = open.get(page);
+        if (segments == null) {
+            segments = new Segments(record);
+            open.put(page, segments);
+            held += segments.size();
+        }
+        if (segments.block.size() + (long) record.block().length <= options.largestRecord()) {
+            segments.block.writeBytes(record.block());
+            held += record.block().length;
+        }
+        if (record.field("WARC-Segment-Total-Length").isEmpty()) {
+            return Optional.empty();
+        }
+        open.remove(page);
+        held -= segments.size();
+        boolean whole = record.field("WARC-Segment-Total-Length").equals(String.valueOf(segments.block.size()));
+        return whole
+                ? document(segments.first, segments.block.toByteArray())
+                : Optional.of(failed(address(segments.first), "a page in segments, of which one is missing"));
+    }
+
+    private Optional<Document> document(WarcRecords.Entry record, byte[] block) {
+        String id = address(record);
+        try {
+            String type = record.field("Content-Type");
+            String kind = record.field("WARC-Type").toLowerCase(Locale.ROOT);
+            return switch (kind.isEmpty() && HttpResponse.isAnswer(block) ? "response" : kind) {
+                case "conversion" -> document(id, block, type.isEmpty() ? "text/plain" : type);
+                case "resource" -> document(id, block, type);
+                case "response" ->
+                    HttpResponse.isAnswer(block) ? answer(id, HttpResponse.parse(block)) : Optional.empty();
+                default -> Optional.empty();
+            };
+        } catch (InvalidInputException e) {
+            return Optional.of(new Document.Failed(id, String.valueOf(e.getMessage())));
+        } catch (IOException e) {
+            return Optional.of(failed(id, String.valueOf(e.getMessage())));
+        }
+    }
+
+    private Optional<Document> answer(String id, HttpResponse answer) throws IOException {
+        boolean page = answer.status() == 200 || answer.status() == 203;
+        String type = answer.field("Content-Type");
+        return page && mayBeText(type) ? document(id, answer.content(options), type) : Optional.empty();
+    }
+
+    /** Whether a type is that of a page or a text, or says nothing. */
+    private static boolean mayBeText(String type) {
+        String base = base(type);
+        return base.startsWith("text/")
+                || base.contains("html")
+                || base.contains("xml")
+                || base.equals("application/octet-stream")
+                || base.indexOf('/') < 0;
+    }
+
+    /** A type without its parameters. */
+    private static String base(String type) {
+        return type.replaceFirst("[;,].*", "").strip().toLowerCase(Locale.ROOT);
+    }
+
+    private Optional<Document> document(String id, byte[] content, String type) {
+        String base = base(type);
+        boolean page = base.equals("text/html")
+                || base.equals("application/xhtml+xml")
+                || (mayBeText(type) && FormatDetector.byContent(content).equals(Optional.of(Format.HTML)));
+        if (!page && !base.equals("text/plain")) {
+            return Optional.empty();
+        }
+        Matcher label = CHARSET.matcher(type);
+        Optional<Charset> charset = label.find() ? Charsets.ofLabel(label.group(1)) : Optional.empty();
+        String where = InputFiles.shown(name) + ": " + id;
+        String text;
+        if (page || charset.isPresent()) {
+            String source = markup(content, charset);
+            text = page ? HtmlText.of(source) : source;
+        } else {
+            text = decode(content, where);
+        }
+        return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
+    }
+}

@@ -1,0 +1,277 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.parasift.train.io.DamagedException;
+import org.parasift.train.io.RecordOptions;
+
+/**
+ * The records of a WARC file, or of its predecessor ARC, one after the other. What is out of shape costs its own record: the
+ * next one is looked for at the beginning of a line. Owned by one thread.
+ */
+final class WarcRecords {
+    private static final byte[] VERSION = "WARC/".getBytes(StandardCharsets.US_ASCII);
+    private static final int BUFFER = 1 << 16;
+    private static final int LONGEST_LINE = 1 << 16;
+    private static final int MOST_FIELDS = 1000;
+
+    /** {@code address ip-address date content-type length}, with more before the length in version 2. */
+    private static final Pattern ARC = Pattern.compile("([a-zA-Z][\\w+.-]*:\\S*) \\S+ \\d{8,14} (\\S.*)? ?\\b(\\d+)");
+
+    private final InputStream in;
+    private final long largest;
+    private byte[] buffer = new byte[BUFFER];
+    private int next;
+    private int held;
+    private long passed;
+    private String before = "";
+
+    /** The first line of an ARC record that was found ahead; empty if none was. */
+    private String arcLine = "";
+
+    private boolean hasArc;
+
+    /** What is wrong with the record behind the last one; empty if that is not known yet. */
+    private String damage = "";
+
+    /**
+     * A record: its header and what it holds, not to be changed. Or why it cannot be used, else {@code wrong} is empty.
+     */
+    @SuppressWarnings("ArrayRecordComponent") // entries are not compared
+    record Entry(Map<String, String> fields, byte[] block, String wrong) {
+        /** A field of its header, whose name may be in any letter case; empty without it, the first if there are two. */
+        String field(String name) {
+            return fields.getOrDefault(name, "");
+        }
+
+        /** Chars of its header and bytes that it holds. */
+        long size() {
+            long size = block.length;
+            for (Map.Entry<String, String> field : fields.entrySet()) {
+                size += field.getKey().length() + field.getValue().length();
+            }
+            return size;
+        }
+    }
+
+    /** The records of a stream; blocks of more than {@code largest} bytes are passed over. */
+    WarcRecords(InputStream in, long largest) {
+        this.in = in;
+        this.largest = Math.min(largest, Integer.MAX_VALUE - 8);
+    }
+
+    /** The next record, or why there is none here; null at the end. */
+    @Nullable
+    Entry next() throws IOException {
+        if (!damage.isEmpty()) {
+            String found = damage;
+            damage = "";
+            return failed(Map.of(), found);
+        }
+        try {
+            if (arcLine.isEmpty()) {
+                passBlanks();
+                if (peek() < 0) {
+                    return null;
+                }
+            }
+            long at = passed + next;
+            boolean warc = arcLine.isEmpty() && isVersion();
+            String line = arcLine.isEmpty() ? line() : arcLine;
+            arcLine = "";
+            if (warc) {
+                return entry(fields());
+            }
+            Matcher arc = ARC.matcher(line);
+            if (arc.matches()) {
+                hasArc = true;
+                return entry(fields(arc));
+            }
+            findNext();
+            return failed(Map.of(), "no record at byte " + at + before);
+        } catch (DamagedException e) {
+            next = held;
+            return failed(Map.of(), String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Entry failed(Map<String, String> fields, String reason) {
+        return new Entry(fields, new byte[0], reason);
+    }
+
+    private Map<String, String> fields() throws IOException {
+        Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        String name = "";
+        for (String line = line(); !line.isEmpty() && fields.size() < MOST_FIELDS; line = line()) {
+            int colon = line.indexOf(':');
+            if (line.charAt(0) == ' ' || line.charAt(0) == '\t') {
+                String folded = line.strip();
+                fields.computeIfPresent(name, (key, value) -> value + ' ' + folded);
+            } else if (colon > 0) {
+                name = line.substring(0, colon).strip();
+                fields.putIfAbsent(name, line.substring(colon + 1).strip());
+            }
+        }
+        return fields;
+    }
+
+    private static Map<String, String> fields(Matcher arc) {
+        Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        String address = arc.group(1);
+        fields.put("WARC-Type", address.startsWith("filedesc:") ? "warcinfo" : "response");
+        fields.put("WARC-Target-URI", address);
+        fields.put("Content-Length", arc.group(3));
+        return fields;
+    }
+
+    private Entry entry(Map<String, String> fields) throws IOException {
+        String address = fields.getOrDefault("WARC-Target-URI", "");
+        before = address.isEmpty() ? "" : "; the length of " + address + " may be wrong";
+        String promised = fields.getOrDefault("Content-Length", "");
+        if (!promised.matches("\\d{1,18}")) {
+            findNext();
+            return failed(fields, "no length (found '" + promised + "')");
+        }
+        long length = Long.parseLong(promised);
+        if (length > largest) {
+            long left = length;
+            for (; left > 0 && peek() >= 0; left -= skip(left)) {}
+            return failed(fields, RecordOptions.tooLarge(largest) + (left > 0 ? before : ""));
+        }
+        byte[] block = block((int) length);
+        try {
+            // Packed records tell behind their last byte whether they are damaged.
+            int lines = passBlanks();
+            boolean follows = peek() < 0 || isVersion() || hasArc;
+            if (block.length == length && (lines > 1 || follows)) {
+                if (!follows) {
+                    damage = "no record at byte " + (passed + next);
+                    findNext();
+                }
+                return new Entry(fields, block, "");
+            }
+        } catch (DamagedException e) {
+            next = held;
+            damage = "";
+            if (e.isBegun()) {
+                return failed(fields, String.valueOf(e.getMessage()));
+            }
+            damage = String.valueOf(e.getMessage());
+            return new Entry(fields, block, "");
+        }
+        // The block may have swallowed records.
+        int swallowed = new String(block, StandardCharsets.ISO_8859_1).indexOf("\nWARC/") + 1;
+        if (swallowed > 0) {
+            byte[] again = Arrays.copyOfRange(block, swallowed, block.length + held - next);
+            System.arraycopy(buffer, next, again, block.length - swallowed, held - next);
+            passed += next - (block.length - swallowed);
+            buffer = again;
+            next = 0;
+            held = again.length;
+        } else {
+            findNext();
+        }
+        return failed(
+                fields,
+                block.length < length
+                        ? "cut off (" + block.length + " of " + length + " promised bytes)"
+                        : "a wrong length (more than the " + length + " promised bytes)");
+    }
+
+    /** As many bytes as there are of those that a record promises. */
+    private byte[] block(int length) throws IOException {
+        byte[] block = new byte[Math.min(length, 1 << 20)];
+        int read = 0;
+        while (read < length && peek() >= 0) {
+            if (read == block.length) {
+                block = Arrays.copyOf(block, (int) Math.min(length, 2L * read));
+            }
+            int more = Math.min(held - next, block.length - read);
+            System.arraycopy(buffer, next, block, read, more);
+            next += more;
+            read += more;
+        }
+        return read == block.length ? block : Arrays.copyOf(block, read);
+    }
+
+    /** Passes over lines until one begins as a record does. */
+    private void findNext() throws IOException {
+        while (peek() >= 0 && !isVersion() && arcLine.isEmpty()) {
+            if (hasArc) {
+                String line = line();
+                arcLine = ARC.matcher(line).matches() ? line : "";
+                continue;
+            }
+            while (peek() >= 0 && buffer[next++] != '\n') {
+                // Anything.
+            }
+        }
+    }
+
+    private long skip(long most) {
+        int skipped = (int) Math.min(most, held - next);
+        next += skipped;
+        return skipped;
+    }
+
+    /** Passes over what may stand between records, and counts the line ends in it. */
+    private int passBlanks() throws IOException {
+        int lines = 0;
+        for (int b = peek(); b == '\n' || b == '\r' || b == ' ' || b == 0; b = peek()) {
+            lines += b == '\n' ? 1 : 0;
+            next++;
+        }
+        return lines;
+    }
+
+    /** The next byte, which stays; -1 at the end. */
+    private int peek() throws IOException {
+        if (next == held) {
+            passed += held;
+            next = 0;
+            held = 0;
+            buffer = buffer.length == BUFFER ? buffer : new byte[BUFFER];
+            held = Math.max(0, in.read(buffer));
+        }
+        return held == 0 ? -1 : buffer[next] & 0xFF;
+    }
+
+    /** Whether a WARC record begins here. */
+    private boolean isVersion() throws IOException {
+        if (peek() != VERSION[0]) {
+            return false;
+        }
+        if (held - next < VERSION.length) {
+            passed += next;
+            held -= next;
+            System.arraycopy(buffer, next, buffer, 0, held);
+            next = 0;
+            held += in.readNBytes(buffer, held, VERSION.length - held);
+        }
+        return held - next >= VERSION.length
+                && Arrays.equals(buffer, next, next + VERSION.length, VERSION, 0, VERSION.length);
+    }
+
+    /** A line without its end; what is too long to be one is cut. */
+    private String line() throws IOException {
+        StringBuilder line = new StringBuilder();
+        int b = peek();
+        for (; b >= 0 && b != '\n'; b = peek()) {
+            next++;
+            if (line.length() < LONGEST_LINE) {
+                line.append((char) b);
+            }
+        }
+        next += b < 0 ? 0 : 1;
+        int length = line.length();
+        line.setLength(length > 0 && line.charAt(length - 1) == '\r' ? length - 1 : length);
+        return new String(line.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+}

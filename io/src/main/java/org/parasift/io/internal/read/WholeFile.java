@@ -1,0 +1,91 @@
+package org.parasift.io.internal.read;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.markup.MimeMessage;
+import org.parasift.io.internal.markup.XmlText;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
+
+/** A file that is read as a whole: plain text, a page, or XML, which may hold several articles. */
+final class WholeFile extends DocumentReader {
+    private final InputStream in;
+    private final Format format;
+    private final Deque<Document> documents = new ArrayDeque<>();
+    private boolean done;
+
+    WholeFile(InputStream in, String name, Format format, ReadOptions options) {
+        super(in, name, options, new Notices());
+        this.in = in;
+        this.format = format;
+    }
+
+    @Override
+    public @Nullable Document next() throws IOException {
+        if (!done) {
+            done = true;
+            read(readAll(in, options));
+        }
+        return documents.poll();
+    }
+
+    private void read(byte[] bytes) {
+        String id = InputFiles.id(name);
+        switch (format) {
+            case HTML -> add(id, HtmlText.of(markup(bytes, options.encoding())));
+            case MHTML -> {
+                MimeMessage message = MimeMessage.parse(bytes, options.encoding())
+                        .orElseThrow(() -> new MalformedDataException(0, "a message without text", "a page"));
+                replaced += message.source().replaced();
+                String text = message.source().text();
+                add(id, message.isPage() ? HtmlText.of(text) : text);
+            }
+            case XML -> {
+                List<XmlText.Article> articles = XmlText.of(markup(bytes, options.encoding()));
+                for (int i = 0; i < articles.size(); i++) {
+                    String own = articles.get(i).id();
+                    String name = articles.size() == 1 ? id : own.isEmpty() ? id + ":" + (i + 1) : own;
+                    add(name, articles.get(i).text());
+                }
+            }
+            default -> {
+                String text = decode(bytes, InputFiles.shown(name));
+                String encoding = decoder.isUtf8() ? "" : encoding(bytes, text);
+                boolean mark = decoder.byteOrderMark();
+                add(id, text, new Document.Origin(name, "", format, mark, encoding, Optional.empty()));
+            }
+        }
+    }
+
+    /** The character set that gives the bytes of a plain text again, which is not UTF-8; empty if none does. */
+    private String encoding(byte[] bytes, String text) {
+        return Stream.concat(
+                        options.encoding().stream(),
+                        Stream.of("windows-1252", "UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM")
+                                .map(Charset::forName))
+                .filter(set -> set.canEncode() && Arrays.equals(text.getBytes(set), bytes))
+                .findFirst()
+                .map(Charset::name)
+                .orElse("");
+    }
+
+    private void add(String id, String text) {
+        add(id, text, origin(format));
+    }
+
+    private void add(String id, String text, Document.Origin origin) {
+        documents.add(Document.of(id, text, options.whole(), InputFiles.shown(name), origin));
+    }
+}

@@ -1,0 +1,91 @@
+package org.parasift.io.internal.write;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.MalformedDataException;
+
+/** Puts a cleaned text and the record of what was removed from it together again; {@link RemovedRecord} describes that record. */
+public final class OriginalText {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private OriginalText() {}
+
+    /** The original of a text; {@link MalformedDataException} if what was kept does not belong to what was removed. */
+    public static String of(JsonNode record, String kept) {
+        if (kept.length() != record.path("kept").asInt()) {
+            throw new MalformedDataException(
+                    0,
+                    "a text of " + kept.length() + " instead of "
+                            + record.path("kept").asInt() + " chars");
+        }
+        int length = record.path("original").asInt();
+        StringBuilder original = new StringBuilder(Math.max(16, length));
+        int at = 0;
+        for (JsonNode span : record.path("spans")) {
+            int before = span.path("start").asInt() - original.length();
+            if (before < 0 || at + before > kept.length()) {
+                throw new MalformedDataException(0, "spans that do not fit the text");
+            }
+            original.append(kept, at, at + before).append(span.path("text").asText());
+            at += before;
+        }
+        // A line end that clean added to a text without one goes again.
+        original.append(kept, at, at + Math.max(0, Math.min(kept.length() - at, length - original.length())));
+        if (original.length() != length) {
+            throw new MalformedDataException(
+                    0, "an original of " + original.length() + " instead of " + length + " chars");
+        }
+        return original.toString();
+    }
+
+    /** The original of a record that was written as a line of JSON: the line it was, or the text. */
+    public static String ofLine(JsonNode record, String line) {
+        try {
+            if (!record.has("at")) {
+                String mark = record.path("mark").asBoolean() ? "\uFEFF" : "";
+                return of(record, mark + JSON.readTree(line).path("text").asText());
+            }
+            int start = record.path("at").path(0).asInt();
+            int tail = record.path("at").path(2).asInt()
+                    - record.path("at").path(1).asInt();
+            int closing = record.path("at").path(3).asInt()
+                    - record.path("at").path(2).asInt();
+            int end = literalEnd(line, start);
+            if (end + tail + closing > line.length()) {
+                throw new MalformedDataException(0, "a line that is too short");
+            }
+            String text = of(record, JSON.readValue(line.substring(start, end), String.class));
+            String literal = Optional.ofNullable(record.get("literal"))
+                    .map(JsonNode::asText)
+                    .orElseGet(() -> JsonObject.quote(text));
+            String object = line.substring(0, start)
+                    + literal
+                    + line.substring(end, end + tail)
+                    + line.substring(line.length() - closing);
+            List<Integer> breaks = new ArrayList<>();
+            record.path("breaks").forEach(offset -> breaks.add(offset.asInt()));
+            return record.path("before").asText()
+                    + JsonObject.withBreaks(object, breaks)
+                    + record.path("lineEnd").asText("\n");
+        } catch (JsonProcessingException e) {
+            throw new MalformedDataException(0, "a line that is no JSON");
+        }
+    }
+
+    /** Offset after the string that begins at {@code start}. */
+    private static int literalEnd(String line, int start) {
+        if (start >= line.length() || line.charAt(start) != '"') {
+            throw new MalformedDataException(0, "a line without a text where it should be");
+        }
+        int end = start + 1;
+        while (end < line.length() && line.charAt(end) != '"') {
+            end += line.charAt(end) == '\\' ? 2 : 1;
+        }
+        return Math.min(line.length(), end + 1);
+    }
+}

@@ -1,0 +1,41 @@
+package org.parasift.train.io;
+
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Says what an {@link IOException} means to the person who named the file. */
+public final class IoMessages {
+    private static final Pattern ADDRESS = Pattern.compile("(?i)https?:/");
+
+    private IoMessages() {}
+
+    /** One line that begins with the file's name. */
+    public static String of(String file, IOException e) {
+        if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
+            if (ADDRESS.matcher(file).lookingAt()) {
+                return file + ": an address (expected a file; fetch it with curl, and name - for standard input)";
+            }
+            String likely = Suggestion.question(Suggestion.of(Path.of(file))).strip();
+            return file + ": no such file" + (likely.isEmpty() ? "" : " (" + likely + ")");
+        }
+        if (e instanceof AccessDeniedException) {
+            return file + ": permission denied";
+        }
+        if (e instanceof FileAlreadyExistsException taken) {
+            return file + ": " + taken.getFile() + " is no folder";
+        }
+        String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
+        return file + ": " + (reason == null ? "cannot be read (" + e.getClass().getSimpleName() + ")" : reason);
+    }
+
+    /** Strips the location and details from an error message, so that failures can be counted by cause. */
+    public static String cause(String message) {
+        return message.replaceFirst("^.*?: (\\S+: )*", "").replaceFirst(";.*| \\(.*| at \\w+ \\d+.*", "");
+    }
+}

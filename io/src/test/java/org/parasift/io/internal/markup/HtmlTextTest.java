@@ -1,0 +1,62 @@
+package org.parasift.io.internal.markup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a reader sees of a page. A bar stands for a line end, two for an empty line between. */
+class HtmlTextTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                // blocks and white space
+                "<h1>Talks  go␊on</h1><p>One <b>bo</b>ld.<br>Two.</p><ul><li>A<li>B</ul> => Talks go on||One"
+                        + " bold.||Two.||A||B",
+                "<title>T</title><p>Seen</p><!-- no --> => Seen",
+                "<table><tr><td>Oman<td>Iran</table> => Oman||Iran",
+                // preformatted text
+                "<pre>One␊  Two  and␊␊Three</pre><p>Four␊Five</p> => One|Two and||Three||Four Five",
+                "<div style='white-space: pre-wrap'>One␊Two</div> => One|Two",
+                // never shown
+                "<p hidden>no</p><p style='color:red;display : none'>no</p><template>no</template><p>yes</p> => yes",
+                "<dialog>Accept all cookies</dialog><dialog open>Read this</dialog> => Read this",
+                "<p aria-hidden=true>Each reader sees it</p> => Each reader sees it",
+                "<span style='display:block'>One</span><span style='display:block'>Two</span> => One||Two",
+                "<div><template shadowrootmode=open><p>Seen</p></template></div><template>no</template> => Seen",
+                "He said <q>No</q>. => He said “No”.",
+                // words side by side
+                "<a>Share</a><a>Tweet</a><a>Print</a> => Share Tweet Print",
+                "<span>Lina Oduya</span><time>March 4, 2024</time> => Lina Oduya March 4, 2024",
+                "<span><b>Lina Oduya</b></span>March 4 => Lina Oduya March 4",
+                "<strong>Oduya</strong><em>March</em> => Oduya March",
+                "<span>Reuters</span><img src=x><span>updated</span> => Reuters updated",
+                "<b>Iran</b>ian <span>T</span>he <a>Oman</a>i H<sub>2</sub>O <i>Mc</i>Cain => Iranian The Omani H2O"
+                        + " McCain",
+                "Ira<span class=k></span>nian <span>T</span><span>he</span> end<a>.</a><sup>1</sup> => Iranian The"
+                        + " end.1",
+                // XHTML: every element can be closed in its own tag
+                "<?xml version='1.0'?><html><head><title/><script"
+                        + " src='a'/></head><body><p>One</p><textarea/><p>Two</p></body></html> => One||Two",
+                "<html xmlns='http://www.w3.org/1999/xhtml'><script src='a'/><p>One</p></html> => One",
+                "<!DOCTYPE html PUBLIC '-//W3C//DTD XHTML 1.0 Strict//EN' 'x'><html><style/><p>One</p></html> => One",
+            })
+    void aPageGivesWhatAReaderSees(String html, String text) {
+        String lines = text.replace('|', '\n') + "\n";
+        assertThat(HtmlText.of(html.replace('␊', '\n'))).isEqualTo(lines);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                "<p>One␊line</p><p>Two &amp; three</p> => One line||Two & three|",
+                "One <b>bold</b>␊␊Two => One bold||Two|",
+                "One<br/>Two => One||Two|",
+                "a<b and c>d, R&D, if x < 5 => a<b and c>d, R&D, if x < 5",
+            })
+    void aValueIsHtmlIfItHasTagsThatNobodyWritesInProse(String value, String text) {
+        assertThat(HtmlText.ofValue(value.replace('␊', '\n'))).isEqualTo(text.replace('|', '\n'));
+    }
+}

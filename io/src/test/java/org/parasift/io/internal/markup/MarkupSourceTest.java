@@ -1,0 +1,60 @@
+package org.parasift.io.internal.markup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which character set a page is read in. */
+class MarkupSourceTest {
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                "UTF-8 => <p>Göteborg, 陶喆</p>",
+                "UTF-8 => <meta charset=utf-16><p>Göteborg</p>",
+                "UTF-8 => <meta charset=iso-8859-1><p>Göteborg</p>",
+                "UTF-8 => <!-- <meta charset=koi8-r> --><script>'<meta charset=koi8-r>'</script><p>Göteborg</p>",
+                "windows-1252 => <p>“Göteborg” and “Malmö” are cities.</p>",
+                "windows-1252 => <meta charset='iso-8859-1'><p>“Göteborg”</p>",
+                "windows-1251 => <meta http-equiv=Content-Type content='text/html;"
+                        + " charset=windows-1251'><p>Министры</p>",
+                "GBK => <meta charset=gb2312><p>陶喆</p>",
+                "UTF-16LE => <p>Göteborg</p>",
+                "windows-1251 => <?xml version='1.0' encoding='windows-1251'?><text>Министры</text>",
+            })
+    void thePageSaysWhatItIsIn(String charset, String page) {
+        byte[] bytes = page.getBytes(Charset.forName(charset));
+        assertThat(MarkupSource.decode(bytes, Optional.empty())).isEqualTo(new MarkupSource(page, 0));
+    }
+
+    @Test
+    void theCharacterSetMayStandBehindALongScript() {
+        String page = "<script>" + "var x;".repeat(30_000) + "</script><meta charset=windows-1251><p>Министры</p>";
+        assertThat(MarkupSource.decode(page.getBytes(Charset.forName("windows-1251")), Optional.empty())
+                        .text())
+                .isEqualTo(page);
+    }
+
+    @Test
+    void aByteOrderMarkCountsMoreThanTheServerAndTheServerMoreThanThePage() {
+        String page = "<meta charset=koi8-r><p>Göteborg</p>";
+        Charset western = Charset.forName("windows-1252");
+        assertThat(MarkupSource.decode(page.getBytes(western), Optional.of(western))
+                        .text())
+                .isEqualTo(page);
+        byte[] marked = ("\uFEFF" + page).getBytes(StandardCharsets.UTF_8);
+        assertThat(MarkupSource.decode(marked, Optional.of(western)).text()).isEqualTo(page);
+    }
+
+    @Test
+    void whatCannotBeDecodedIsCounted() {
+        byte[] bytes = "<p>Göteborg \u0001 陶喆</p>".getBytes(StandardCharsets.UTF_8);
+        bytes[13] = (byte) 0xFF;
+        assertThat(MarkupSource.decode(bytes, Optional.empty()).replaced()).isEqualTo(1);
+    }
+}

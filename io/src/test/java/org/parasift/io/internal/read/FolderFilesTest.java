@@ -1,0 +1,94 @@
+package org.parasift.io.internal.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.train.io.Notices;
+
+class FolderFilesTest {
+    @TempDir
+    Path folder;
+
+    private List<String> found(Notices notices, Format... asked) throws IOException {
+        return FolderFiles.in(folder.toString(), Arrays.stream(asked).findFirst(), notices).stream()
+                .map(source -> source.folder() + "|" + folder.relativize(Path.of(source.name())))
+                .toList();
+    }
+
+    @Test
+    void articlesAreFoundWhateverTheyAreCalled() throws IOException {
+        for (String name : new String[] {
+            "b.txt",
+            "a.json",
+            "c.jl",
+            "d.jsonl.gz",
+            "e.md",
+            "f",
+            "NATO.md",
+            "Talks of 12.03",
+            "U.S. talks",
+            "sub/g.html",
+            "sub/.h.txt",
+            "._b.txt",
+            ".git/config",
+            "__MACOSX/b.txt",
+            "labels.csv",
+            "README",
+            "LABELS.md",
+            "i.csv",
+            "j.pdf",
+            ".DS_Store"
+        }) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.writeString(folder.resolve(name), "The talks go on.");
+        }
+        Notices notices = new Notices();
+        assertThat(found(notices))
+                .containsExactly(
+                        "|NATO.md",
+                        "|Talks of 12.03",
+                        "|U.S. talks",
+                        "|a.json",
+                        "|b.txt",
+                        "|c.jl",
+                        "|d.jsonl.gz",
+                        "|e.md",
+                        "|f",
+                        "sub/|sub/g.html");
+        assertThat(notices.lines())
+                .containsExactly(folder.resolve("i.csv") + ", " + folder.resolve("j.pdf")
+                        + ": a file of another kind, left out; name such files to read them");
+        assertThat(found(new Notices(), Format.CSV)).contains("|i.csv").doesNotContain("|b.txt");
+        assertThat(found(new Notices(), Format.LINES)).contains("|U.S. talks", "|b.txt", "|e.md", "|f");
+    }
+
+    @Test
+    void linksAreFollowedButNotInCircles() throws IOException {
+        Files.writeString(Files.createDirectory(folder.resolve("march")).resolve("a.txt"), "The talks go on.");
+        Files.createSymbolicLink(folder.resolve("today"), Path.of("march"));
+        Files.createSymbolicLink(folder.resolve("march/up"), Path.of(".."));
+        Files.createSymbolicLink(folder.resolve("gone.txt"), Path.of("nothing"));
+        assertThat(found(new Notices())).containsExactly("|gone.txt", "march/|march/a.txt", "today/|today/a.txt");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("march"));
+        assertThat(FolderFiles.in(link.toString(), Optional.empty(), new Notices()))
+                .extracting(FolderFiles.Source::name)
+                .contains(link.resolve("a.txt").toString());
+    }
+
+    @Test
+    void aFolderWithoutArticlesIsSaid() {
+        assertThatThrownBy(() -> found(new Notices()))
+                .isInstanceOf(InvalidInputException.class)
+                .hasMessageContaining("a folder without articles");
+    }
+}

@@ -1,0 +1,283 @@
+package org.parasift.io.internal.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Decompression;
+
+/** Crawls as tools and servers write them. Each test writes its own. */
+class WarcDocumentsTest {
+    private static final String TALKS = "The talks go on.";
+    private static final byte[] LAST = response("last", "Content-Type: text/html", page("The last page."));
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                "200 OK => Content-Type: text/html",
+                "203 Non-Authoritative => Content-Type: text/html ; charset=utf-8",
+                "200 => Content-Type: TEXT/HTML;charset=",
+                "200 OK => Content-Type: text/html; charset=none-such",
+                "200 OK => Server: x",
+                "200 OK => Content-Type: application/xhtml+xml",
+                "200 OK => Content-Type: text/html␊Content-Type: text/html; charset=utf-8",
+                "200 OK => Content-Type: text/html␊a line that is no field␊Content-Encoding:",
+                "200 OK => Content-Type: text/html␊Content-Encoding: UTF-8",
+                "200 OK => Content-Type: text/html␊Content-Encoding: gzip",
+                "200 OK => Content-Type: text/html␊Transfer-Encoding: chunked",
+            })
+    void aPageIsReadHoweverItsServerDescribesIt(String status, String fields) throws IOException {
+        String header = "HTTP/1.1 " + status + "\r\n" + fields.replace("␊", "\r\n") + "\r\n\r\n";
+        byte[] answer = concat(bytes(header), page(TALKS));
+        assertThat(read(record("WARC-Type: response␊WARC-Target-URI: u", "application/http", answer)))
+                .containsExactly("u: " + TALKS);
+    }
+
+    @Test
+    void whatIsNoPageIsPassedOver() throws IOException {
+        assertThat(read(
+                        record("WARC-Type: warcinfo", "application/warc-fields", bytes("software: x")),
+                        record(
+                                "WARC-Type: request␊WARC-Target-URI: u",
+                                "application/http",
+                                bytes("GET / HTTP/1.1\r\n\r\n")),
+                        response("image", "Content-Type: image/png", page(TALKS)),
+                        record(
+                                "WARC-Type: response␊WARC-Target-URI: u",
+                                "application/http",
+                                concat(bytes("HTTP/1.1 404 No\r\nContent-Type: text/html\r\n\r\n"), page(TALKS))),
+                        record(
+                                "WARC-Type: revisit␊WARC-Target-URI: u",
+                                "application/http",
+                                bytes("HTTP/1.1 200 OK\r\n\r\n")),
+                        LAST))
+                .containsExactly("last: The last page.");
+    }
+
+    @Test
+    void resourcesTextsAndOldCrawlsAreRead() throws IOException {
+        byte[] western = "Göteborg".getBytes(Charset.forName("windows-1252"));
+        assertThat(read(
+                        record("WARC-Type: resource␊WARC-Target-URI: <a>", "text/html", page(TALKS)),
+                        record("WARC-Type: resource␊WARC-Target-URI: b", "", page(TALKS)),
+                        record("WARC-Type: conversion␊WARC-Target-URI: c", "text/plain", bytes(TALKS)),
+                        response("d", "Content-Type: text/plain; charset=iso-8859-1", western)))
+                .containsExactly("a: " + TALKS, "b: " + TALKS, "c: " + TALKS, "d: Göteborg");
+        byte[] answer = concat(bytes("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n"), page(TALKS));
+        byte[] arc = concat(
+                bytes("filedesc://x.arc 0.0.0.0 20080430204825 text/plain 22\n1 0 InternetArchive\n\n\n\n"),
+                bytes("http://a.example/ 192.0.2.1 20080430204826 text/html " + answer.length + "\n"),
+                answer,
+                bytes("\nhttp://b.example/ 192.0.2.1 20080430204827 text/html " + answer.length + "\n"),
+                answer,
+                bytes("\n"));
+        assertThat(read(arc)).containsExactly("http://a.example/: " + TALKS, "http://b.example/: " + TALKS);
+    }
+
+    @Test
+    void segmentsMakeAPage() throws IOException {
+        byte[] answer = concat(bytes("HTTP/1.1 200 OK\r\nContent-Type: text/html\r\n\r\n"), page(TALKS));
+        byte[] first = record(
+                "WARC-Type: response␊WARC-Target-URI: u␊WARC-Record-ID: <1>␊WARC-Segment-Number: 1",
+                "application/http",
+                Arrays.copyOf(answer, 60));
+        byte[] second = record(
+                "WARC-Type: continuation␊WARC-Target-URI: u␊WARC-Record-ID: <2>␊WARC-Segment-Origin-ID: <1>"
+                        + "␊WARC-Segment-Number: 2␊WARC-Segment-Total-Length: " + answer.length,
+                "",
+                Arrays.copyOfRange(answer, 60, answer.length));
+        assertThat(read(first, LAST, second)).containsExactly("last: The last page.", "u: " + TALKS);
+        assertThat(read(first, LAST))
+                .containsExactly("last: The last page.", "u failed: a page in segments, of which the last is missing");
+    }
+
+    @Test
+    void pagesThatTheCrawlerHasCutOffAreTold() throws IOException {
+        byte[] page = record(
+                "WARC-Type: resource␊WARC-Target-URI: http://a.example/␊WARC-Truncated: length",
+                "text/html",
+                page(TALKS));
+        try (WarcDocuments documents = open(new ByteArrayInputStream(concat(page, LAST)))) {
+            assertThat(texts(documents)).containsExactly("http://a.example/: " + TALKS, "last: The last page.");
+            assertThat(documents.notices.lines())
+                    .containsExactly("http://a.example/: a page that the crawler has cut off, read as far as it goes");
+        }
+    }
+
+    /** Else a crawl of first segments would fill the memory. */
+    @Test
+    void pagesThatWaitForTheirLastSegmentHoldNoMoreThanARecordMay() throws IOException {
+        byte[][] records = new byte[10][];
+        for (int i = 0; i < records.length; i++) {
+            String fields = "WARC-Type: resource␊WARC-Target-URI: u" + i + "␊WARC-Segment-Number: 1␊WARC-Record-ID: <";
+            records[i] = record(fields + i + ">", "text/html", new byte[6_000]);
+        }
+        ReadOptions small = ReadOptions.DEFAULT.withLargestRecord(20_000);
+        InputStream in = new ByteArrayInputStream(concat(concat(records), LAST));
+        try (WarcDocuments documents = new WarcDocuments(in, "c.warc", small)) {
+            List<String> texts = texts(documents);
+            assertThat(texts).hasSize(11);
+            assertThat(texts.indexOf("last: The last page."))
+                    .as("nine pages were given up before")
+                    .isEqualTo(9);
+        }
+    }
+
+    @Test
+    void anythingWrongCostsOnePage() throws IOException {
+        byte[] page = response("u", "Content-Type: text/html", page(TALKS));
+        String text = new String(page, StandardCharsets.UTF_8);
+        String length = text.replaceAll("(?s).*\\nContent-Length: (\\d+).*", "$1");
+        for (String wrong : new String[] {"1", "100000", "9999999999999", "-3", "many", ""}) {
+            byte[] lying = bytes(text.replace("Content-Length: " + length, "Content-Length: " + wrong));
+            boolean swallows = wrong.length() > 10; // more than may be held, so nothing is looked for in it
+            assertThat(read(lying, LAST))
+                    .as(wrong)
+                    .hasSize(swallows ? 1 : 2)
+                    .first()
+                    .asString()
+                    .startsWith("u failed: ");
+            assertThat(read(lying, LAST))
+                    .as(wrong)
+                    .endsWith(swallows ? new String[0] : new String[] {"last: The last page."});
+        }
+        assertThat(read(bytes(text.replace("WARC-Type: response\r\n", "WARC-Type response\r\n")), LAST))
+                .containsExactly("u: " + TALKS, "last: The last page.");
+        assertThat(read(bytes(text.replace("WARC-Target-URI: u\r\n", "")), LAST))
+                .containsExactly("c: " + TALKS, "last: The last page.");
+        assertThat(read(bytes("\0\0"), page, new byte[600], LAST, new byte[5000]))
+                .containsExactly("u: " + TALKS, "last: The last page.");
+        assertThat(read(bytes("garbage\nand more\n"), LAST))
+                .containsExactly("c failed: no record at byte 0", "last: The last page.");
+        assertThat(read(LAST, Arrays.copyOf(page, page.length - 20))).first().isEqualTo("last: The last page.");
+    }
+
+    @Test
+    void aBodyThatIsCutOffIsAFailure() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
+            out.write(page(TALKS.repeat(50)));
+        }
+        String fields = "Content-Type: text/html\r\nContent-Encoding: deflate";
+        byte[] cut = Arrays.copyOf(packed.toByteArray(), packed.size() / 2);
+        byte[] chunk = concat(bytes("100\r\n"), page(TALKS));
+        assertThat(read(
+                        response("a", fields, cut),
+                        response("b", fields, packed.toByteArray()),
+                        response("c", "Content-Type: text/html\r\nTransfer-Encoding: chunked", chunk),
+                        LAST))
+                .satisfiesExactly(
+                        a -> assertThat(a).startsWith("a failed: truncated data (after "),
+                        b -> assertThat(b).startsWith("b: " + TALKS),
+                        c -> assertThat(c).startsWith("c failed: truncated body ("),
+                        last -> assertThat(last).isEqualTo("last: The last page."));
+    }
+
+    /** Pages in random order, packed one by one or not at all, some with a damaged byte: all others are read. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+    void damageCostsNoOtherPage(long seed) throws IOException {
+        Random random = new Random(seed);
+        List<String> all = new ArrayList<>();
+        List<String> whole = new ArrayList<>();
+        ByteArrayOutputStream crawl = new ByteArrayOutputStream();
+        for (int i = 0; i < 60; i++) {
+            String text = TALKS + " Day " + i + " "
+                    + Long.toHexString(random.nextLong()).repeat(random.nextInt(40));
+            byte[] record = gzip(response("p" + i, "Content-Type: text/html", page(text)));
+            all.add("p" + i + ": " + text.strip());
+            if (random.nextInt(5) == 0) {
+                record[random.nextInt(record.length)] ^= (byte) 0xFF;
+            } else {
+                whole.add("p" + i + ": " + text.strip());
+            }
+            crawl.writeBytes(record);
+        }
+        InputStream in = Decompression.open(new ByteArrayInputStream(crawl.toByteArray()), "c.warc.gz", 200);
+        try (WarcDocuments documents = open(in)) {
+            List<String> read = texts(documents);
+            whole.removeAll(read);
+            assertThat(whole).as("lost").isEmpty();
+            read.removeAll(all);
+            assertThat(read).as("neither whole nor a failure").allMatch(text -> text.contains(" failed: "));
+        }
+    }
+
+    private static WarcDocuments open(InputStream in) {
+        ReadOptions usual = ReadOptions.DEFAULT;
+        return new WarcDocuments(in, "c.warc", usual);
+    }
+
+    private static List<String> read(byte[]... records) throws IOException {
+        try (WarcDocuments documents = open(new ByteArrayInputStream(concat(records)))) {
+            return texts(documents);
+        }
+    }
+
+    private static List<String> texts(WarcDocuments documents) throws IOException {
+        List<String> texts = new ArrayList<>();
+        for (Document document = documents.next(); document != null; document = documents.next()) {
+            texts.add(
+                    document instanceof Document.Text text
+                            ? text.id() + ": " + text.article().text().strip()
+                            : document.id() + " failed: "
+                                    + ((Document.Failed) document).reason().replaceFirst("^c.warc: [^:]*: ", ""));
+        }
+        return texts;
+    }
+
+    private static byte[] page(String text) {
+        return bytes("<html><body><p>" + text + "</p></body></html>");
+    }
+
+    private static byte[] response(String address, String fields, byte[] body) {
+        return record(
+                "WARC-Type: response␊WARC-Target-URI: " + address,
+                "application/http; msgtype=response",
+                concat(bytes("HTTP/1.1 200 OK\r\n" + fields + "\r\n\r\n"), body));
+    }
+
+    private static byte[] record(String fields, String type, byte[] block) {
+        String header = "WARC/1.0\r\n" + fields.replace("␊", "\r\n") + "\r\nWARC-Date: 2026-01-01T00:00:00Z\r\n"
+                + (type.isEmpty() ? "" : "Content-Type: " + type + "\r\n") + "Content-Length: " + block.length
+                + "\r\n\r\n";
+        return concat(bytes(header), block, bytes("\r\n\r\n"));
+    }
+
+    private static byte[] gzip(byte[] bytes) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(bytes);
+        }
+        return packed.toByteArray();
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static byte[] concat(byte[]... parts) {
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        for (byte[] part : parts) {
+            all.writeBytes(part);
+        }
+        return all.toByteArray();
+    }
+}
