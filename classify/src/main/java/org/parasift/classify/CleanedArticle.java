@@ -45,7 +45,7 @@ public final class CleanedArticle {
      */
     public synchronized List<RemovedSpan> removed() {
         if (removed == null) {
-            removed = cuts.isEmpty() ? List.of() : explain();
+            removed = explain();
         }
         return removed;
     }
@@ -81,14 +81,10 @@ public final class CleanedArticle {
     }
 
     private List<RemovedSpan> explain() {
-        List<Explanation> explanations = classifier.explain(
-                original, cuts.stream().map(ParagraphCuts.Span::paragraph).toList());
         List<RemovedSpan> spans = new ArrayList<>();
         for (ParagraphCuts.Span cut : cuts) {
             int index = cut.paragraph().index();
-            Explanation why = explanations.get(spans.size());
-            String reason =
-                    rule(index).or(() -> why.mainReason().map(Reason::summary)).orElse("");
+            String reason = rule(index).orElseGet(() -> classifier.removalReason(original, verdicts.get(index)));
             spans.add(new RemovedSpan(
                     verdicts.get(index),
                     cut.start(),

@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Why a paragraph got its verdict. The score is that of the link function: of a model with two labels the log-odds of
@@ -16,24 +15,16 @@ import java.util.Optional;
  * @param reasons in the order in which they are added up
  */
 public record Explanation(Verdict verdict, String label, int output, double score, List<Reason> reasons) {
-    private static final Comparator<Reason> STRONGEST_FIRST = Comparator.comparingDouble(
-                    (Reason reason) -> -Math.abs(reason.contribution()))
-            .thenComparing(Reason::feature);
-
     public Explanation {
         reasons = List.copyOf(reasons);
     }
 
-    /** Returns the strongest reason that supports the predicted label, ignoring the bias. */
-    public Optional<Reason> mainReason() {
-        boolean positive = label.equals(verdict.label());
-        return reasons.stream()
-                .filter(reason -> !reason.feature().equals("bias") && reason.contribution() > 0 == positive)
-                .min(STRONGEST_FIRST);
-    }
-
     /** The reasons that contribute most in either direction. */
     public List<Reason> strongest(int count) {
-        return reasons.stream().sorted(STRONGEST_FIRST).limit(count).toList();
+        return reasons.stream()
+                .sorted(Comparator.comparingDouble((Reason reason) -> -Math.abs(reason.contribution()))
+                        .thenComparing(Reason::feature))
+                .limit(count)
+                .toList();
     }
 }

@@ -141,15 +141,22 @@ public final class ParagraphClassifier {
 
     /** The same for each paragraph, in their order; the article is read once. */
     public List<Explanation> explain(Article article) {
-        return explain(article, article.paragraphs());
-    }
-
-    /** Explains the given paragraphs, analyzing the article once. */
-    List<Explanation> explain(Article article, List<Paragraph> paragraphs) {
         Session session = open(article);
-        return paragraphs.stream()
+        return article.paragraphs().stream()
                 .map(paragraph -> explanation(session, paragraph))
                 .toList();
+    }
+
+    /** Describes why a paragraph is dropped. Reuses this thread's analysis if it classified the article last. */
+    String removalReason(Article article, Verdict verdict) {
+        if (verdict.basis() == Basis.SUBJECT) {
+            return RemovalReasons.OFF_TOPIC;
+        }
+        Session session = sessions.get();
+        Explanation why = explanation(session.holds(article, site) ? session : open(article), verdict.paragraph());
+        return model.judgesSubject() && why.output() == Model.SUBJECT
+                ? RemovalReasons.OFF_TOPIC
+                : RemovalReasons.of(why, model.policy().dropLabel());
     }
 
     private Session open(Article article) {

@@ -7,6 +7,6 @@ package org.parasift.classify;
  * @param start the offset in the original text, in UTF-16 code units
  * @param end the end offset, exclusive
  * @param text the removed text
- * @param reason the phrase rule or the strongest feature that caused the removal
+ * @param reason a readable phrase, such as {@code repeats earlier text} or {@code phrase: sign up}
  */
 public record RemovedSpan(Verdict verdict, int start, int end, String text, String reason) {}

@@ -16,6 +16,9 @@ public final class Session {
     /** What judged the last paragraph: another predictor if that was done by its sentences. */
     private ParagraphPredictor judge;
 
+    private @Nullable Article article;
+    private long site;
+
     /** With guards, if the model needs them. */
     Session(ParagraphPredictor predictor, @Nullable Guards guards) {
         this.predictor = predictor;
@@ -25,6 +28,8 @@ public final class Session {
 
     /** Says of which site the articles are that are opened next. */
     void at(long site) {
+        this.site = site;
+        article = null;
         predictor.at(site);
         if (guards != null) {
             guards.at(site);
@@ -35,11 +40,18 @@ public final class Session {
     public void open(Article article) {
         if (guards == null) {
             predictor.open(article);
-            return;
+        } else {
+            Article judged = guards.joined(article);
+            predictor.open(judged, guards.forms());
+            guards.open(predictor.page().chars(), judged.text().length());
         }
-        Article judged = guards.joined(article);
-        predictor.open(judged, guards.forms());
-        guards.open(predictor.page().chars(), judged.text().length());
+        this.article = article;
+    }
+
+    /** Returns whether this very article has been opened since the last call to {@link #at}, for the same site. */
+    @SuppressWarnings("ReferenceEquality") // a cache check: comparing the texts would cost more
+    boolean holds(Article other, long otherSite) {
+        return article == other && site == otherSite;
     }
 
     /** Opens a text as an article of one paragraph; blank text too. */

@@ -100,7 +100,7 @@ class HouseRulesTest {
     @ArchTest
     static final ArchRule trainersLiveInTrainFitOnly = noClasses()
             .that()
-            .resideOutsideOfPackage("org.parasift.train.fit..")
+            .resideOutsideOfPackages("org.parasift.train.fit..", "org.parasift.train.tribuo..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

@@ -2,8 +2,9 @@ package org.parasift.cli.output;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import org.parasift.classify.Explanation;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Reason;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.documents.Document;
@@ -30,16 +31,21 @@ public record RemovedRecord(ParagraphClassifier classifier, List<String> reasons
         for (Cleaner.Span span : spans) {
             int index = span.paragraph().index();
             String reason = reasons.get(index).isEmpty()
-                    ? classifier
-                            .explain(text.article(), index)
-                            .mainReason()
-                            .map(Reason::summary)
-                            .orElse("")
+                    ? strongest(classifier.explain(text.article(), index))
                     : reasons.get(index);
             String content = text.article().text().substring(span.start(), span.end());
             removed.add(new RemovedSpan(verdicts.get(index), span.start(), span.end(), content, reason));
         }
         return org.parasift.io.internal.write.RemovedRecord.line(text.toIo(), removed, kept, file, asJson);
+    }
+
+    private static String strongest(Explanation why) {
+        boolean positive = why.label().equals(why.verdict().label());
+        return why.strongest(Integer.MAX_VALUE).stream()
+                .filter(reason -> !reason.feature().equals("bias") && reason.contribution() > 0 == positive)
+                .findFirst()
+                .map(reason -> String.format(Locale.ROOT, "%s (%+.2f)", reason.feature(), reason.contribution()))
+                .orElse("");
     }
 
     public static String failed(Document.Failed record, boolean asJson) {

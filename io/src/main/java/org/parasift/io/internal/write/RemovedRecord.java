@@ -13,7 +13,7 @@ import org.parasift.train.io.JsonWriter;
  *
  * <pre>
  * {"id": "a1", "kept": 410, "original": 512, "spans": [{"index": 3, "start": 90, "end": 192, "label": "spam",
- *  "probability": 0.997585, "reason": "repetition:equal (+1.92)", "text": "Read more …␊"}]}
+ *  "probability": 0.997585, "reason": "repeats earlier text", "text": "Read more …␊"}]}
  * </pre>
  *
  * {@code kept} and {@code original} count UTF-16 chars, a byte order mark among them; {@code start} and {@code end} are

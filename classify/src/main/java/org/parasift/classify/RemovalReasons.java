@@ -1,0 +1,68 @@
+package org.parasift.classify;
+
+/** Describes why a paragraph was removed, as a short phrase without numbers so that reports can group by it. */
+final class RemovalReasons {
+    static final String OFF_TOPIC = "article is off-topic";
+
+    /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
+    private static final double NOTABLE = 0.5;
+
+    private RemovalReasons() {}
+
+    static String of(Explanation explanation, String dropLabel) {
+        double sign = explanation.label().equals(dropLabel) ? 1 : -1;
+        String general = "no evidence that it belongs to the story";
+        String specific = "";
+        double strongest = 0;
+        double strongestSpecific = NOTABLE;
+        for (Reason reason : explanation.reasons()) {
+            double support = sign * reason.contribution();
+            if (support > strongest && !reason.feature().equals("bias")) {
+                strongest = support;
+                general = general(reason.feature());
+            }
+            if (support > strongestSpecific
+                    && reason.value() > 0
+                    && !specific(reason.feature()).isEmpty()) {
+                strongestSpecific = support;
+                specific = specific(reason.feature());
+            }
+        }
+        return specific.isEmpty() ? general : specific;
+    }
+
+    /** Names what a feature detects when its value is positive; empty for features that measure something general. */
+    private static String specific(String feature) {
+        return switch (feature) {
+            case "markdown:links" -> "contains only links";
+            case "database:field" -> "press database field";
+            case "line:related", "line:below-related", "line:pointer", "cues:more", "cues:more-share" ->
+                "link to other stories";
+            case "line:credit", "shape:credit", "cues:credit", "cues:credit-share" -> "image or source credit";
+            case "line:author", "cues:author", "cues:author-share" -> "byline or author note";
+            case "line:note" -> "editor's note";
+            case "cues:promo", "cues:promo-share" -> "subscription or sharing prompt";
+            case "cues:watch", "cues:watch-share" -> "video or gallery prompt";
+            case "shape:folded-in" -> "contains headlines of other stories";
+            case "repetition:equal", "repetition:equal-before", "repetition:runs-before", "repetition:holds" ->
+                "repeats earlier text";
+            case "memory:recurring" -> "recurs in other articles";
+            default -> "";
+        };
+    }
+
+    private static String general(String feature) {
+        if (feature.startsWith("text:headline")) {
+            return "reads like a teaser headline";
+        }
+        return switch (feature.substring(0, feature.indexOf(':') + 1)) {
+            case "word:", "chars:", "text:", "cues:" -> "wording typical of boilerplate";
+            case "shape:" -> "length or formatting typical of boilerplate";
+            case "position:" -> "position typical of boilerplate";
+            case "neighbours:", "runs:", "context:" -> "context typical of boilerplate";
+            case "cohesion:", "meaning:", "passage:" -> "fits poorly with the rest of the article";
+            case "repetition:", "memory:" -> "repetition typical of boilerplate";
+            default -> "resembles boilerplate";
+        };
+    }
+}
