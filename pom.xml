@@ -36,6 +36,7 @@
 
     <jspecify.version>1.0.1</jspecify.version>
     <tribuo.version>4.3.2</tribuo.version>
+    <xgboost.version>3.0.4</xgboost.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <picocli.version>4.7.7</picocli.version>
     <jsoup.version>1.24.1</jsoup.version>
@@ -56,15 +57,16 @@
     <palantir-java-format.version>2.81.0</palantir-java-format.version>
 
     <!-- Random texts that the tokenizer and ICU4J must agree on. -->
-    <parasift.differential>1000000</parasift.differential>
+    <parasift.differential>20000</parasift.differential>
 
     <jacoco.argLine/>
     <skipTests>false</skipTests>
-    <test.jvm.args>-Xmx2g -XX:+UseSerialGC</test.jvm.args>
-    <!-- The conformance file of Unicode 17; tests that need it skip with a message where it is absent. -->
-    <parasift.wordBreakTest>${maven.multiModuleProjectDirectory}/../shared/unicode/WordBreakTest-17.0.0.txt</parasift.wordBreakTest>
-    <!-- Real data for reports and optional tests; never part of the project. -->
-    <parasift.data>${maven.multiModuleProjectDirectory}/../shared/data</parasift.data>
+    <excludedGroups>slow</excludedGroups>
+    <!-- Test JVMs exit before the optimizing compiler pays off. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
+    <!-- Optional folder of public data sets. It adds cases to the tests that use real text. -->
+    <parasift.data/>
   </properties>
 
   <dependencyManagement>
@@ -141,6 +143,26 @@
         <groupId>org.tribuo</groupId>
         <artifactId>tribuo-util-tokenization</artifactId>
         <version>${tribuo.version}</version>
+      </dependency>
+      <dependency>
+        <!-- Tribuo's default, 1.6.2, has no ARM libraries; 3.4.0 fails the parity check in TreeFitter. -->
+        <groupId>ml.dmlc</groupId>
+        <artifactId>xgboost4j_2.12</artifactId>
+        <version>${xgboost.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.scala-lang</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.scala-lang.modules</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>commons-logging</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -297,6 +319,19 @@
             </execution>
           </executions>
         </plugin>
+        <plugin>
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <palantirJavaFormat>
+                <version>${palantir-java-format.version}</version>
+              </palantirJavaFormat>
+              <removeUnusedImports/>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -308,27 +343,9 @@
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-options,-requires-automatic,-requires-transitive-automatic</arg>
-            <arg>-Werror</arg>
             <!-- Smaller class files for the jars of core, features and classify. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-            <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:EnumOrdinal:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*</arg>
           </compilerArgs>
-          <annotationProcessorPaths combine.children="append">
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error_prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -339,10 +356,11 @@
           <argLine>${jacoco.argLine} ${test.jvm.args}</argLine>
           <useModulePath>false</useModulePath>
           <trimStackTrace>false</trimStackTrace>
+          <!-- These may select a second garbage collector, and every JVM that a test starts would echo them. -->
+          <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,JAVA_OPTS,PARASIFT_JAVA_OPTS</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
             <parasift.data>${parasift.data}</parasift.data>
-            <parasift.wordBreakTest>${parasift.wordBreakTest}</parasift.wordBreakTest>
             <parasift.differential>${parasift.differential}</parasift.differential>
           </systemPropertyVariables>
         </configuration>
@@ -385,52 +403,94 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.15</version>
-        <configuration>
-          <propertyName>jacoco.argLine</propertyName>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-          </execution>
-          <execution>
-            <id>report</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>report</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
-        <configuration>
-          <java>
-            <palantirJavaFormat>
-              <version>${palantir-java-format.version}</version>
-            </palantirJavaFormat>
-            <removeUnusedImports/>
-          </java>
-        </configuration>
-        <executions>
-          <execution>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>verify</phase>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
   <profiles>
+    <!-- Error Prone, NullAway, javac warnings and formatting, on main and test code. Use it with the clean goal. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-Xlint:all,-processing,-options,-requires-automatic,-requires-transitive-automatic</arg>
+                <arg>-Werror</arg>
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:EnumOrdinal:OFF -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-.*</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.children="append">
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error_prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <phase>validate</phase>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Adds the tests tagged slow. Some measure allocation, which requires the optimizing JIT compiler. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <excludedGroups/>
+        <test.jit/>
+        <parasift.differential>1000000</parasift.differential>
+      </properties>
+    </profile>
+    <!-- Writes JaCoCo reports to target/site. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.15</version>
+            <configuration>
+              <propertyName>jacoco.argLine</propertyName>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- ./mvnw package -Prelease: sources and Javadoc beside every jar. -->
     <profile>
       <id>release</id>
@@ -503,7 +563,6 @@
                 <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
                 <jvmArg>-XX:+UseSerialGC</jvmArg>
                 <jvmArg>-Dparasift.root=${maven.multiModuleProjectDirectory}</jvmArg>
-                <jvmArg>-Dparasift.wordBreakTest=${parasift.wordBreakTest}</jvmArg>
                 <jvmArg>-Dparasift.differential=1000</jvmArg>
               </jvmArgs>
               <timeoutConstant>3000</timeoutConstant>
