@@ -10,6 +10,7 @@ import org.parasift.bench.quality.LabellingRun;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
@@ -60,6 +61,7 @@ final class LabellingCommand implements Callable<Integer> {
         if (model != null && Files.exists(model)) {
             return ModelFile.read(model);
         }
+        XGBoostLibrary.require();
         options.say("a model that has seen nothing of these sites");
         Model made = run.unseen(LabelFiles.in(Reports.root().resolve("labels")));
         if (model != null) {

@@ -1,6 +1,7 @@
 package org.parasift.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.parasift.bench.report.BenchException;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine;
@@ -26,7 +27,11 @@ public final class Main {
                     line.getErr().println(name + ": " + e.getMessage() + "; " + name + " --help shows the usage");
                     return 2;
                 })
-                .setExecutionExceptionHandler((e, line, parsed) -> {
+                .setExecutionExceptionHandler((thrown, line, parsed) -> {
+                    Exception e =
+                            thrown instanceof UncheckedIOException && thrown.getCause() instanceof IOException cause
+                                    ? cause
+                                    : thrown;
                     if (e instanceof IOException || e instanceof InputException || e instanceof BenchException) {
                         line.getErr().println("parasift bench: " + message(e));
                         return 1;

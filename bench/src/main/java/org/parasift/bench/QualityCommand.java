@@ -15,6 +15,7 @@ import org.parasift.bench.quality.RecipeVariants;
 import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.report.ScoreReport;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -73,6 +74,7 @@ final class QualityCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Path data = options.data();
+        XGBoostLibrary.require();
         boolean quick = options.quick();
         QualityRun run = new QualityRun(
                 data,

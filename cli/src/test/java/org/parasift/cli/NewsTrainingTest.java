@@ -1,6 +1,7 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.XGBoostAssumption.assumeXGBoost;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ class NewsTrainingTest {
 
     @Test
     void tooLittleIsSaidWithWhatWouldDo() throws IOException {
+        assumeXGBoost();
         Path few = Files.createDirectories(root.resolve("few"));
         Files.writeString(few.resolve("one.txt"), "Talks go on\n\nThe ministers met again.\n");
         Run raw = Run.in(root, "", "train", "--preset", "news", articles(12, "spam"), "--unlabelled", few);
@@ -51,6 +53,7 @@ class NewsTrainingTest {
 
     @Test
     void dataOfTheBuiltInModelThatIsNotThereIsNamed() throws IOException {
+        assumeXGBoost();
         Files.createDirectories(root.resolve("labels"));
         Run run = Run.in(root, "", "train", "--shipped", root.resolve("nowhere"));
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);

@@ -12,6 +12,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.LabelFiles;
 import org.parasift.train.news.NewsData;
@@ -24,6 +25,7 @@ import org.parasift.train.news.RawArticle;
 record NewsTraining(Console console, long seed, Path output) {
     /** Makes the built-in model from its data, and says whether it is the one that is built in. */
     int shipped(Path folder) throws IOException {
+        XGBoostLibrary.require();
         console.say("reading " + folder);
         NewsData data = NewsDataReader.read(folder, labelFiles());
         console.say(Figures.count(data.labelled().size(), "labelled paragraph") + ", "
@@ -56,6 +58,7 @@ record NewsTraining(Console console, long seed, Path output) {
 
     /** The recipe of the built-in model on labelled articles and a folder of others. */
     int preset(Corpus corpus, List<String> unlabelled) throws IOException {
+        XGBoostLibrary.require();
         List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled);
         NewsPreset.Result result = NewsPreset.run(corpus, raw, seed, console::say);
         ModelOption.write(console, result.model(), output);

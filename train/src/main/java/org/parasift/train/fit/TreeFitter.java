@@ -11,6 +11,7 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.parasift.classify.Trees;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.tribuo.Example;
 import org.tribuo.MutableDataset;
 import org.tribuo.Prediction;
@@ -43,11 +44,13 @@ public final class TreeFitter {
      *
      * @return trees with one output, the log-odds of the rows labelled 1
      * @throws TooFewRowsException if all rows have the same label
+     * @throws UncheckedIOException if XGBoost's native library cannot be loaded
      * @throws ParityException if the exported trees do not score as the trained ones
      */
     public static Trees fit(ColumnTable table, TreeSpec spec, long seed) {
         SILENCED.forEach(logger -> logger.setLevel(Level.SEVERE));
         requireBothLabels(table);
+        XGBoostLibrary.require();
         MutableDataset<Label> data = dataset(table);
         XGBoostModel<Label> model = new XGBoostClassificationTrainer(
                         BoosterType.GBTREE,

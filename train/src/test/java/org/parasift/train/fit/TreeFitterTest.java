@@ -2,6 +2,7 @@ package org.parasift.train.fit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.parasift.train.XGBoostAssumption.assumeXGBoost;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -24,6 +25,7 @@ class TreeFitterTest {
 
     @Test
     void treesLearnWhatNoSingleColumnTells() {
+        assumeXGBoost();
         Trees trees = TreeFitter.fit(exclusive(1, 2000), SPEC, 1);
         assertThat(trees.score(new float[] {0.9f, 0.1f, 0.5f})).isGreaterThan(2);
         assertThat(trees.score(new float[] {0.1f, 0.9f, 0.5f})).isGreaterThan(2);
@@ -33,6 +35,7 @@ class TreeFitterTest {
 
     @Test
     void sameTableAndSeedGiveTheSameTrees() {
+        assumeXGBoost();
         Trees one = TreeFitter.fit(exclusive(1, 500), new TreeSpec(10, 4, 0.1, 0.7, 0.7, 1, 1), 7);
         Trees other = TreeFitter.fit(exclusive(1, 500), new TreeSpec(10, 4, 0.1, 0.7, 0.7, 1, 1), 7);
         SplittableRandom random = new SplittableRandom(3);
@@ -51,6 +54,7 @@ class TreeFitterTest {
             table.add(new float[] {0}, i % 2 == 0, 1);
             table.add(new float[] {0}, true, 0);
         }
+        assumeXGBoost();
         Trees trees = TreeFitter.fit(table, SPEC, 1);
         assertThat(table.size()).isEqualTo(300);
         assertThat(trees.score(new float[] {1})).isBetween(0.9, 1.2); // log 3 = 1.0986

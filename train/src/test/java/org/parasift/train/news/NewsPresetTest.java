@@ -2,6 +2,7 @@ package org.parasift.train.news;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.parasift.train.XGBoostAssumption.assumeXGBoost;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -102,6 +103,7 @@ class NewsPresetTest {
     @Test
     void theRecipeRunsToTheEndAndTheModelIsRight() throws IOException {
         List<String> told = new ArrayList<>();
+        assumeXGBoost();
         NewsPreset.Result result = NewsPreset.run(labelled(48), unlabelled(240), 1, told::add);
         assertThat(result.parts()).extracting(NewsPreset.Part::name).containsExactly("article", "site");
         for (NewsPreset.Part part : result.parts()) {
