@@ -1,7 +1,6 @@
 package org.parasift.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,7 +12,6 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import picocli.CommandLine;
 
@@ -39,8 +37,6 @@ class LabellingCommandTest {
         Path model = folder.resolve("unseen.psm");
         try (var file = Files.newOutputStream(model)) {
             ModelFile.write(ParagraphClassifier.builtIn().model(), file);
-        } catch (ModelFormatException e) {
-            assumeTrue(false, e.getMessage());
         }
         return model;
     }

@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,12 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final String RESOURCE = "news.psm";
     private static final int MOST_BYTES = 8_000_000;
-
-    private static void needModel() {
-        assumeTrue(BuiltIn.class.getResource(RESOURCE) != null, "built without " + RESOURCE);
-    }
 
     @Test
     void aJarWithoutAModelSaysSo() {
@@ -30,7 +24,6 @@ class BuiltInTest {
 
     @Test
     void allThreadsShareOne() {
-        needModel();
         Set<ParagraphClassifier> seen = ConcurrentHashMap.newKeySet();
         IntStream.range(0, 64).parallel().forEach(i -> seen.add(ParagraphClassifier.builtIn()));
         assertThat(seen).hasSize(1);
@@ -38,7 +31,6 @@ class BuiltInTest {
 
     @Test
     void itIsSmallAndDecidesOnSpam() {
-        needModel();
         Model model = ParagraphClassifier.builtIn().model();
         assertThat(ModelFile.bytes(model)).hasSizeLessThan(MOST_BYTES);
         assertThat(model.labels()).containsExactly("on-topic", "spam");
@@ -49,7 +41,6 @@ class BuiltInTest {
     @Test
     @Tag("slow")
     void articlesOfEverySizeAreJudgedByAFreshSession() {
-        needModel();
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         String[] words =
                 "Troops left Iraq in 2003 after the vote, said Mr. Blair of the U.N. mission there".split(" ", -1);
@@ -77,7 +68,6 @@ class BuiltInTest {
     /** What may train it, by name; label files hold no text. */
     @Test
     void itWasTrainedOnPermittedDataOnly() {
-        needModel();
         Set<String> permitted = Set.of(
                 "articles-dev.csv",
                 "articles-other.csv",

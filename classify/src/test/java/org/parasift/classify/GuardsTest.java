@@ -1,7 +1,6 @@
 package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.Random;
@@ -146,7 +145,6 @@ class GuardsTest {
     }
 
     private static ParagraphClassifier classifier() {
-        assumeTrue(BuiltIn.class.getResource("news.psm") != null, "built without news.psm");
         return ParagraphClassifier.builtIn();
     }
 

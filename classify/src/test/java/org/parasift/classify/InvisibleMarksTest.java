@@ -1,7 +1,6 @@
 package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.text.Normalizer;
 import java.text.Normalizer.Form;
@@ -42,7 +41,6 @@ class InvisibleMarksTest {
 
     @Test
     void theyChangeNoneOfTheBuiltInModel() {
-        assumeTrue(BuiltIn.class.getResource("news.psm") != null, "built without news.psm");
         requireSameVerdicts(ParagraphClassifier.builtIn());
     }
 

@@ -1,15 +1,12 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 
 class AdaptTest {
@@ -40,14 +37,6 @@ class AdaptTest {
         return Files.writeString(root.resolve("labels.csv"), rows);
     }
 
-    private static void needBuiltIn() {
-        try {
-            ParagraphClassifier.builtIn();
-        } catch (ModelFormatException e) {
-            assumeTrue(false, e.getMessage());
-        }
-    }
-
     @Test
     void aSiteTakesArticlesAndAModelOfNews() throws IOException {
         Path linear = root.resolve("linear.psm");
@@ -62,7 +51,6 @@ class AdaptTest {
 
     @Test
     void fourArticlesAreTooFew() throws IOException {
-        needBuiltIn();
         Run few = Run.in(root, "", "adapt", "--unlabelled", site(4), "-o", root.resolve("x.psm"));
         assertThat(few.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(few.err()).contains("4 articles (expected 5 or more)");
@@ -70,7 +58,6 @@ class AdaptTest {
 
     @Test
     void labelsAreLearnedAndWhatChangedIsSaid() throws IOException {
-        needBuiltIn();
         Path adapted = root.resolve("site.psm");
         Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), labels(6), "-o", adapted);
         assertThat(run.code()).as(run.out() + run.err()).isZero();
@@ -85,7 +72,6 @@ class AdaptTest {
 
     @Test
     void withoutLabelsItIsSaidThatNobodyKnows() throws IOException {
-        needBuiltIn();
         Path adapted = root.resolve("site.psm");
         Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), "-o", adapted);
         assertThat(run.code()).isZero();

@@ -1,7 +1,6 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,9 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.output.Console;
 
 /** The verbs in a fresh project, where nothing has been trained. */
@@ -22,29 +18,8 @@ class BuiltInTest {
     @TempDir
     Path fresh;
 
-    private static void needBuiltIn() {
-        assumeTrue(isBuiltIn(), "built without a built-in model");
-    }
-
-    private static boolean isBuiltIn() {
-        try {
-            return ParagraphClassifier.builtIn() != null;
-        } catch (ModelFormatException e) {
-            return false;
-        }
-    }
-
-    @Test
-    void withoutABuiltInModelTheVerbsSaySo() {
-        assumeTrue(!isBuiltIn(), "there is a built-in model");
-        Run run = Run.in(fresh, "", "classify", ARTICLE);
-        assertThat(run.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
-        assertThat(run.err()).contains("no built-in model").hasLineCount(1);
-    }
-
     @Test
     void classifyCleanEvaluateExplainAndInspectNeedNoTraining() {
-        needBuiltIn();
         Run classified = Run.in(fresh, "", "classify", ARTICLE);
         assertThat(classified.code()).isZero();
         assertThat(classified.err()).isEmpty();
@@ -65,7 +40,6 @@ class BuiltInTest {
     /** It has never seen the seeds, so they guard it. */
     @Test
     void theSeedsStayAndTheirSpamGoesTheBlurbIncluded() {
-        needBuiltIn();
         String verdicts = Run.in(fresh, "", "classify", Run.SEEDS).out();
         assertThat(verdicts.lines().filter(line -> !line.contains(",DROP,")))
                 .as("75 paragraphs, a head, and at most one of 24 missed")
@@ -80,7 +54,6 @@ class BuiltInTest {
     /** Gossip is spam from its first paragraph to its last, unless articles may be about anything. */
     @Test
     void anArticleOnAnotherSubjectIsSpamUnlessAnySubjectWillDo() throws IOException {
-        needBuiltIn();
         Path gossip = Files.writeString(fresh.resolve("gossip.txt"), """
                 Singer stuns in silver gown at the gala
 
@@ -107,7 +80,6 @@ class BuiltInTest {
     /** What a page has most of is not what its article is about. */
     @Test
     void aShortArticleStaysAboveManyHeadlinesOnOtherSubjects() throws IOException {
-        needBuiltIn();
         List<String> paragraphs = new ArrayList<>(
                 List.of(
                         "Iraqi forces retake two villages near Mosul",
@@ -138,7 +110,6 @@ class BuiltInTest {
 
     @Test
     void itHasAName() {
-        needBuiltIn();
         assertThat(Run.in(fresh, "", "classify", ARTICLE, "-m", "built-in").out())
                 .isEqualTo(Run.in(fresh, "", "classify", ARTICLE).out());
         assertThat(Run.in(fresh, "", "compare", "built-in", "built-in", Run.SEEDS)
@@ -148,7 +119,6 @@ class BuiltInTest {
 
     @Test
     void aPersonIsToldWhichModelItIsAndAScriptIsNot() {
-        needBuiltIn();
         Console.Terminal terminal = new Console.Terminal(false, true);
         assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE).err()).contains("model     built-in (another");
         assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE, "-m", "built-in")

@@ -1,7 +1,6 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -92,7 +91,7 @@ class DecisionVerbsTest {
         Path tuned = root.resolve("own.psm");
         Run run =
                 Run.in(root, "", "tune", fresh(3), "-m", "built-in", "--any-subject", "--min-kept", "0.7", "-o", tuned);
-        assumeTrue(run.code() != ExitCode.UNUSABLE_MODEL, run.err());
+        assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("the model's own thresholds carry the promise and stay");
         assertThat(ModelFile.read(tuned).policy())
                 .isEqualTo(ParagraphClassifier.builtIn().model().policy());

@@ -47,7 +47,7 @@ class DocsTest {
     void theArchitecturePageNamesWhatExists() throws IOException {
         Map<String, String> sources = new TreeMap<>();
         Set<String> packages = new TreeSet<>();
-        for (String module : List.of("core", "features", "classify", "train", "cli", "bench")) {
+        for (String module : List.of("core", "features", "classify", "io", "train", "cli", "bench", "spark")) {
             try (Stream<Path> files = Files.walk(Run.PROJECT.resolve(module).resolve("src"))) {
                 for (Path file :
                         files.filter(file -> file.toString().endsWith(".java")).toList()) {

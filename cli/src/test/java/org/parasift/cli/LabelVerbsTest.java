@@ -1,7 +1,6 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,8 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 
 /** The verbs {@code label} and {@code agree}. */
@@ -94,11 +91,6 @@ class LabelVerbsTest {
 
     @Test
     void aKilledProgramHasLostNothing() throws IOException, InterruptedException {
-        try {
-            ParagraphClassifier.builtIn();
-        } catch (ModelFormatException e) {
-            assumeTrue(false, e.getMessage());
-        }
         Path labels = root.resolve("site.csv");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

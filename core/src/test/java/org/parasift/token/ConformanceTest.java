@@ -1,7 +1,6 @@
 package org.parasift.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.ibm.icu.text.BreakIterator;
 import com.ibm.icu.text.RuleBasedBreakIterator;
@@ -25,11 +24,8 @@ class ConformanceTest {
 
     @Test
     void allExamplesOfUnicode17Hold() throws IOException {
-        Path file = Path.of(System.getProperty("parasift.wordBreakTest", "WordBreakTest-17.0.0.txt"));
-        if (Boolean.getBoolean("parasift.wordBreakTest.required")) {
-            assertThat(file).exists();
-        }
-        assumeTrue(Files.exists(file), () -> file + " is absent (-Dparasift.wordBreakTest=FILE)");
+        Path file = Path.of(
+                System.getProperty("parasift.wordBreakTest", "src/test/resources/unicode/WordBreakTest-17.0.0.txt"));
         int examples = 0;
         for (String line : Files.readAllLines(file)) {
             String example = line.replaceFirst("#.*", "").strip();

@@ -1,6 +1,5 @@
 package org.parasift.cli.label;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 
@@ -40,15 +38,9 @@ final class Served implements AutoCloseable {
         }
     }
 
-    /** Starts it; skips the test where no model is built in. */
+    /** Starts a server with the built-in model. */
     static Served start(Path labels, List<Article> articles) throws IOException {
-        ParagraphClassifier classifier;
-        try {
-            classifier = ParagraphClassifier.builtIn();
-        } catch (ModelFormatException e) {
-            assumeTrue(false, e.getMessage());
-            throw e;
-        }
+        ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         Labelling labelling = new Labelling(
                 LabelFile.open(labels),
                 articles.stream()

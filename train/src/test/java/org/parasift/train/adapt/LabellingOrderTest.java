@@ -1,14 +1,11 @@
 package org.parasift.train.adapt;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 
@@ -24,15 +21,6 @@ class LabellingOrderTest {
             Article.of("copy", MUG.paragraphs().stream().map(MUG::text).toList());
     private static final Article PUZZLE =
             Article.of("puzzle", List.of(STORY, "Puzzle corner", "Last answer: seven bridges"));
-
-    @BeforeAll
-    static void needsTheBuiltInModel() {
-        try {
-            ParagraphClassifier.builtIn();
-        } catch (ModelFormatException e) {
-            assumeTrue(false, e.getMessage());
-        }
-    }
 
     private static List<String> order(List<Article> articles, Set<Integer> labelled) {
         return LabellingOrder.of(ParagraphClassifier.builtIn(), articles, labelled).stream()

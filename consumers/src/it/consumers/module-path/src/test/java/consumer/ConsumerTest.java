@@ -4,12 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.features.FeatureRecipe;
@@ -40,13 +38,7 @@ class ConsumerTest {
 
     @Test
     void theBuiltInModelNeedsNoTraining() {
-        ParagraphClassifier classifier;
-        try {
-            classifier = ParagraphClassifier.builtIn();
-        } catch (ModelFormatException e) {
-            Assumptions.abort(e.getMessage());
-            return;
-        }
+        ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         Article article = ParagraphSplitter.split(
                 "example",
                 "Ministers agree on border talks\n\nThe foreign ministers of both countries said on Monday that talks about"
