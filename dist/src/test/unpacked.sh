@@ -2,6 +2,7 @@
 # Does an unpacked archive work? From another folder, through a link, with blanks in its path, in a locale without UTF-8, with no
 # folder that can be written beside it. Takes the path of the archives without .tar.gz.
 set -eu
+unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS # Java would echo them on standard error
 # root may write anywhere, unless it gives that right up.
 bound='setpriv --bounding-set=-dac_override --inh-caps=-dac_override'
 if [ "$(id -u)" = 0 ] && [ "${2:-}" != bound ] && $bound true 2>/dev/null; then
@@ -41,6 +42,7 @@ for model in built-in model/parasift.psm; do
     [ "$(wc -l <verdicts.csv)" -eq 3 ] || fail "classify with $model wrote $(cat verdicts.csv)"
 done
 [ "$(../sift clean Kyjiw.txt | head -n 1)" = 'Talks go on in Kyiv, the minister said on Monday.' ] || fail "clean"
+JAVA_TOOL_OPTIONS=-XX:+UseG1GC ../sift --version >said.txt 2>&1 || fail "with another collector: $(cat said.txt)"
 cp -R "$home" "$room/9:30"
 [ "$("$room/9:30/bin/parasift" --version)" = "$(../sift --version)" ] || fail "in a folder with a colon"
 java=${JAVA_HOME:+$JAVA_HOME/bin/}java

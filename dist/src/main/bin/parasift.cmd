@@ -5,4 +5,9 @@ set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"
 for %%I in ("%~dp0..") do set "HOME=%%~fI"
 for %%J in ("%HOME%\lib\parasift-*.jar") do set "PROGRAM=%%J"
-"%JAVA%" -XX:+UseSerialGC "-Dparasift.seeds=%HOME%\seeds" %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*
+rem Java refuses to start with two garbage collectors, so the default applies only if the user has chosen none.
+set "COLLECTOR=-XX:+UseSerialGC"
+for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do (
+    if defined %%V set %%V| findstr /l "+UseG1GC +UseParallelGC +UseZGC +UseShenandoahGC +UseEpsilonGC +AggressiveHeap XX:VMOptionsFile XX:Flags @" >nul && set "COLLECTOR="
+)
+"%JAVA%" %COLLECTOR% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*

@@ -1,7 +1,8 @@
 # Starts the program. The launchers of a source tree and of an unpacked archive read this file into their shell.
 #
 #   JAVA_HOME           the Java to use; without it, the java on the PATH
-#   PARASIFT_JAVA_OPTS  options for the Java virtual machine, e.g. -Xmx8g
+#   JAVA_OPTS           options for the Java virtual machine, e.g. -Xmx8g or -XX:+UseG1GC
+#   PARASIFT_JAVA_OPTS  the same, for Parasift only; takes precedence
 
 # File names and arguments are bytes to the system and chars to Java: without a UTF-8 locale it could not name them.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
@@ -22,6 +23,23 @@ find_java() {
     else
         java=$(command -v java) || fail "no Java found; install a $1 17 or newer, or set JAVA_HOME to one"
     fi
+}
+
+# java_options [COLLECTOR]: sets $options to the user's JVM options, preceded by COLLECTOR unless the user has chosen one.
+# Java refuses to start with two collectors.
+java_options() {
+    collector=${1:-}
+    options="${JAVA_OPTS:-} ${PARASIFT_JAVA_OPTS:-}"
+    for word in $options ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}; do
+        case $word in
+            *-XX:+Use*SystemGC*) ;; # tuning flags, not collectors
+            *-XX:+Use*GC | *-XX:+Use*GC[\"\'] | -XX:+AggressiveHeap) collector= ;;
+            @* | -XX:VMOptionsFile=* | -XX:Flags=*) collector= ;; # the file may name one
+        esac
+    done
+    # The zstd decoder and JMH use sun.misc.Unsafe, which JDK 24 and later warn about. JDK 17 ignores this property, but would
+    # reject the equivalent option.
+    options="$collector -Dsun.misc.unsafe.memory.access=allow $options"
 }
 
 # shared_classes JAR: sets $classes to the archive of loaded classes (class data sharing) that belongs to this jar and this
@@ -66,6 +84,7 @@ store_classes() {
     for old in "$2"-*.jsa*; do
         case $old in "$2-$3-"*) ;; *) rm -rf "$old" ;; esac
     done
+    unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS JAVA_OPTS PARASIFT_JAVA_OPTS # later runs share the archive
     common_runs "$1" "$archive.new" "-XX:ArchiveClassesAtExit=$archive.new/jsa"
     [ ! -f "$archive.new/jsa" ] || mv -f "$archive.new/jsa" "$archive"
     rm -rf "$archive.new"
@@ -118,8 +137,9 @@ start() {
         *:*) exec 9<"$jar" && jar=/dev/fd/9 ;; # for Java a colon ends a path
         *) shared_classes "$jar" ;;
     esac
+    java_options -XX:+UseSerialGC
     # shellcheck disable=SC2086 # options are words
-    exec "$java" -XX:+UseSerialGC $compiler $heap ${classes:+"-XX:SharedArchiveFile=$classes" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off} \
+    exec "$java" $compiler $heap ${classes:+"-XX:SharedArchiveFile=$classes" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off} \
         -Dparasift.root="$root" -Dparasift.seeds="$seeds" -Dparasift.terminal="$terminal" -Dparasift.columns="$columns" \
-        ${PARASIFT_JAVA_OPTS:-} -jar "$jar" "$@"
+        $options -jar "$jar" "$@"
 }

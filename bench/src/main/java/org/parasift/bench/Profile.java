@@ -22,6 +22,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
+import org.parasift.bench.internal.GarbageCollector;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.JmhResults;
 import org.parasift.bench.report.Report;
@@ -44,7 +45,12 @@ import org.parasift.bench.text.BenchText;
  */
 record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     static final List<String> JVM_ARGS = List.of(
-            "-Xms2g", "-Xmx2g", "-Xmn400m", "-XX:+UseParallelGC", "-XX:+AlwaysPreTouch", "-Dfile.encoding=UTF-8");
+            "-Xms2g",
+            "-Xmx2g",
+            "-Xmn400m",
+            GarbageCollector.inheritedOr("-XX:+UseParallelGC"),
+            "-XX:+AlwaysPreTouch",
+            "-Dfile.encoding=UTF-8");
 
     /** For reports that are kept. */
     static final Profile FULL = new Profile(5, 2, 3, 1000, BenchText.STANDARD_BYTES);
@@ -77,6 +83,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     Report measure(List<String> includes, RunInfo run, boolean talk, Map<String, String> properties)
             throws IOException {
         List<String> jvmArgs = new ArrayList<>(JVM_ARGS);
+        jvmArgs.add("-Dsun.misc.unsafe.memory.access=allow"); // JMH uses Unsafe
         properties.forEach((name, value) -> {
             if (!value.isEmpty()) {
                 jvmArgs.add("-D" + name + "=" + value);

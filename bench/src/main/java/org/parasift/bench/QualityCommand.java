@@ -51,7 +51,7 @@ final class QualityCommand implements Callable<Integer> {
             arity = "1..*",
             description =
                     "Label files without text, which name paragraphs of articles-raw; subjects.csv says what its articles"
-                            + " are about. Default: those of labels/.")
+                            + " are about. Default: the files in train/labels/.")
     private List<Path> labels = new ArrayList<>();
 
     @Option(names = "--ablation", description = "Also without each part of the recipe; takes about twice as long.")

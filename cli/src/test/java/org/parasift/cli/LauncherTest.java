@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The launcher in a project of its own, whose {@code mvnw} and {@code java} only tell what they were asked. The folder's
@@ -36,6 +38,7 @@ class LauncherTest {
                     -XX:SharedArchiveFile=*) echo "${arg#*=}" >>"$0.log" ;;
                 esac
             done
+            echo "$*" >"$0.args"
             for arg; do case $arg in -jar) ;; -X* | -D*) ;; *) printf '[%s]' "$arg" ;; esac; done
             echo
             exit "${FAKE_CODE:-0}"
@@ -186,6 +189,21 @@ class LauncherTest {
         }
         assertThat(found).hasSize(1);
         return found.get(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"PARASIFT_JAVA_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void defaultCollectorAppliesUnlessTheUserChoosesOne(String variable) throws Exception {
+        for (String command : List.of("train", "spark")) {
+            String collector = command.equals("spark") ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC";
+            launch(Map.of(variable, "-XX:+UseCompressedOops -XX:+DisableExplicitGC"), command);
+            assertThat(root.resolve("jdk/bin/java.args")).content().contains(collector);
+            for (String choice : List.of("-Xmx1g -XX:+UseG1GC -ea", "'-XX:+UseZGC'", "-XX:VMOptionsFile=options")) {
+                launch(Map.of(variable, choice), command);
+                assertThat(root.resolve("jdk/bin/java.args")).content().doesNotContain(collector);
+            }
+        }
     }
 
     @Test

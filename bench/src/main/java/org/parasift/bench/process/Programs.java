@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.parasift.bench.internal.GarbageCollector;
 
 /** Programs that are run from outside, and the folders that they work in. */
 public final class Programs {
@@ -21,7 +22,9 @@ public final class Programs {
     /** The command that runs a jar with this Java. */
     public static List<String> ofJar(Path jar, String... arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        return Stream.concat(Stream.of(java, "-XX:+UseSerialGC", "-jar", jar.toString()), Stream.of(arguments))
+        return Stream.concat(
+                        Stream.of(java, GarbageCollector.inheritedOr("-XX:+UseSerialGC"), "-jar", jar.toString()),
+                        Stream.of(arguments))
                 .toList();
     }
 
