@@ -39,7 +39,8 @@ record NewsTraining(Console console, long seed, Path output) {
 
     /** The project's own label files. */
     private LabelFiles labelFiles() throws IOException {
-        Path folder = console.root().resolve("labels");
+        Path legacy = console.root().resolve("labels");
+        Path folder = Files.isDirectory(legacy) ? legacy : console.root().resolve("train/labels");
         if (!Files.isDirectory(folder)) {
             throw new IOException("no folder " + folder + " (expected the project's label files)");
         }

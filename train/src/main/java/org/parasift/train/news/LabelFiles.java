@@ -8,10 +8,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Label files without text, whose rows name articles that stand elsewhere.
+ * Lists label files whose rows refer to articles by id and contain no text.
  *
- * @param paragraphs files of labels of paragraphs, see {@link org.parasift.train.corpus.LabelTable}
- * @param subjects a file that says what whole articles are about, see {@link org.parasift.train.corpus.SubjectTable}
+ * <p>The project's files were in {@code labels/} in version 0.1.0. If that folder does not exist, paths to it resolve to
+ * {@code train/labels/}.
+ *
+ * @param paragraphs paragraph labels; see {@link org.parasift.train.corpus.LabelTable}
+ * @param subjects article topics; see {@link org.parasift.train.corpus.SubjectTable}
  */
 public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
     private static final String SUBJECTS = "subjects.csv";
@@ -23,22 +26,33 @@ public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
         paragraphs = List.copyOf(paragraphs);
     }
 
-    /** All CSV files of a folder, by name; {@code subjects.csv} is that of subjects. None if there is no such folder. */
+    /** Lists the CSV files in a folder by name, or returns {@link #NONE} if the folder does not exist. */
     public static LabelFiles in(Path folder) throws IOException {
-        if (!Files.isDirectory(folder)) {
+        Path actual = locate(folder);
+        if (!Files.isDirectory(actual)) {
             return NONE;
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(actual)) {
             return of(files.filter(file -> file.toString().endsWith(".csv"))
                     .sorted()
                     .toList());
         }
     }
 
-    /** Some files; one that is called {@code subjects.csv} is that of subjects. */
+    /** Treats a file named {@code subjects.csv} as article topics and all others as paragraph labels. */
     public static LabelFiles of(List<Path> files) {
+        List<Path> actual = files.stream()
+                .map(file -> file.getParent() == null
+                        ? file
+                        : locate(file.getParent()).resolve(file.getFileName()))
+                .toList();
         return new LabelFiles(
-                files.stream().filter(file -> !file.endsWith(SUBJECTS)).toList(),
-                files.stream().filter(file -> file.endsWith(SUBJECTS)).findFirst());
+                actual.stream().filter(file -> !file.endsWith(SUBJECTS)).toList(),
+                actual.stream().filter(file -> file.endsWith(SUBJECTS)).findFirst());
+    }
+
+    private static Path locate(Path folder) {
+        Path moved = folder.resolveSibling("train").resolve("labels");
+        return folder.endsWith("labels") && !Files.exists(folder) && Files.isDirectory(moved) ? moved : folder;
     }
 }

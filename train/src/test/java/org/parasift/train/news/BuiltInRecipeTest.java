@@ -13,7 +13,7 @@ import org.parasift.train.corpus.Hashes;
 
 /** Whoever changes the recipe or a label must make the built-in model anew. */
 class BuiltInRecipeTest {
-    private static final Path LABELS = Path.of(System.getProperty("parasift.root", ".."), "labels");
+    private static final Path LABELS = Path.of(System.getProperty("parasift.root", ".."), "train", "labels");
 
     @Test
     void theBuiltInModelIsOfThisRecipeAndTheseLabels() throws IOException {
