@@ -6,11 +6,18 @@ import static org.parasift.cli.XGBoostAssumption.assumeXGBoost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
 
-/** What the news recipe refuses; that it learns is asked where its parts are tested and where the built-in model is. */
+/** Tests {@code train --preset news} and {@code train --shipped} on synthetic articles. */
 class NewsTrainingTest {
     @TempDir
     Path root;
@@ -24,6 +31,50 @@ class NewsTrainingTest {
             }
         }
         return Files.writeString(root.resolve("articles.csv"), rows);
+    }
+
+    @Test
+    @Tag("slow")
+    void presetWritesAModelThatSeparatesStoryAndSpam() throws IOException {
+        assumeXGBoost();
+        DocFiles.data(root);
+        Run run = Run.in(
+                root,
+                "",
+                "train",
+                "--preset",
+                "news",
+                root.resolve("articles-dev.csv"),
+                "--unlabelled",
+                root.resolve("articles-raw.jsonl.gz"));
+        assertTrained(run);
+        assertThat(run.out()).contains("24 articles", "by article", "by site");
+    }
+
+    @Test
+    @Tag("slow")
+    void shippedRecipeWritesAModelThatSeparatesStoryAndSpam() throws IOException {
+        assumeXGBoost();
+        DocFiles.data(root);
+        Files.createDirectories(root.resolve("train/labels"));
+        Run run = Run.in(root, "", "train", "--shipped", root);
+        assertTrained(run);
+        assertThat(run.out()).contains("another model");
+    }
+
+    private void assertTrained(Run run) throws IOException {
+        assertThat(run.code()).as(run.err()).isZero();
+        ParagraphClassifier classifier = ParagraphClassifier.of(
+                ModelFile.read(root.resolve("model/news.psm")).anySubject());
+        List<Example> heldOut = CorpusReader.readCsv(root.resolve("pages-eval.csv"), CsvColumns.USUAL)
+                .counted();
+        assertThat(heldOut)
+                .filteredOn(row -> classifier
+                        .classify(row.article())
+                        .get(row.paragraph())
+                        .label()
+                        .equals(row.label()))
+                .hasSizeGreaterThan(heldOut.size() * 95 / 100);
     }
 
     @Test

@@ -3,16 +3,16 @@ package org.parasift.train.eval;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.text.Article;
@@ -33,9 +33,17 @@ class EvaluationTest {
     }
 
     @Test
+    void baselinesScoreAsRecordedOnTheSeeds() throws IOException {
+        Corpus seeds = CorpusReader.readSeeds(SEEDS);
+        assertThat(f1(rule("C4 line filter", seeds))).isEqualTo(0.902, within(0.0005));
+        assertThat(f1(rule("under 12 words", seeds))).isEqualTo(0.558, within(0.0005));
+    }
+
+    @Test
+    @Tag("slow")
+    @EnabledIfSystemProperty(named = "parasift.data", matches = ".+", disabledReason = "requires -Dparasift.data=DIR")
     void theRulesScoreAsStatedOnRealArticles() throws IOException {
-        Path file = Path.of(System.getProperty("parasift.data", "../../shared/data"), "articles-dev.csv");
-        assumeTrue(Files.exists(file), () -> file + " is absent");
+        Path file = Path.of(System.getProperty("parasift.data"), "articles-dev.csv");
         Corpus corpus = CorpusReader.readCsv(file, CsvColumns.USUAL);
         assertThat(corpus.articles()).hasSize(227);
         assertThat(corpus.examples()).hasSize(4816);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -13,14 +12,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Weighting;
 import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
@@ -154,10 +155,22 @@ class OneVsRestTest {
      */
     @ParameterizedTest
     @CsvSource({"svm,0.01,agnews,8", "logistic,0.0001,agnews,8", "svm,0.01,newsgroups,12"})
+    @Tag("slow")
+    @EnabledIfSystemProperty(named = "parasift.data", matches = ".+", disabledReason = "requires -Dparasift.data=DIR")
     void heldOutTextsGetTheSameLabels(String loss, double theirEps, String data, int oneIn) throws IOException {
-        Path file = Path.of(System.getProperty("parasift.data", "../../shared/data"), data + "-train.csv");
-        Assumptions.assumeTrue(Files.isRegularFile(file), "no " + file);
-        FeatureMatrix all = rows(CorpusReader.readCsv(file, CsvColumns.USUAL).counted(), LENGTH_ONE);
+        Path file = Path.of(System.getProperty("parasift.data"), data + "-train.csv");
+        assertSameHeldOutLabels(CorpusReader.readCsv(file, CsvColumns.USUAL), loss, theirEps, oneIn);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"svm,0.01", "logistic,0.0001"})
+    void heldOutSeedParagraphsGetTheSameLabels(String loss, double theirEps) throws IOException {
+        Path seeds = Path.of(System.getProperty("parasift.root", ".."), "seeds");
+        assertSameHeldOutLabels(CorpusReader.readSeeds(seeds), loss, theirEps, 2);
+    }
+
+    private static void assertSameHeldOutLabels(Corpus corpus, String loss, double theirEps, int oneIn) {
+        FeatureMatrix all = rows(corpus.counted(), LENGTH_ONE);
         FeatureMatrix rows = all.subset(
                 IntStream.range(0, all.size()).filter(r -> r % oneIn == 0).toArray());
         LinearFit ours = new OneVsRest(rows, spec(loss, 1, 0.01, "no"), 3)
