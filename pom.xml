@@ -26,7 +26,6 @@
     <module>train</module>
     <module>cli</module>
     <module>dist</module>
-    <module>consumers</module>
   </modules>
 
   <properties>
@@ -59,14 +58,15 @@
     <!-- Random texts that the tokenizer and ICU4J must agree on. -->
     <parasift.differential>20000</parasift.differential>
 
+    <!-- Replaying fuzz inputs needs neither Jazzer's agent nor its native libraries. -->
+    <jazzer.hooks>false</jazzer.hooks>
+
     <jacoco.argLine/>
     <skipTests>false</skipTests>
     <excludedGroups>slow</excludedGroups>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
     <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
-    <!-- Optional folder of public data sets. It adds cases to the tests that use real text. -->
-    <parasift.data/>
   </properties>
 
   <dependencyManagement>
@@ -226,12 +226,7 @@
       </dependency>
       <dependency>
         <groupId>com.code-intelligence</groupId>
-        <artifactId>jazzer</artifactId>
-        <version>${jazzer.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.code-intelligence</groupId>
-        <artifactId>jazzer-api</artifactId>
+        <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
       </dependency>
     </dependencies>
@@ -250,6 +245,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.code-intelligence</groupId>
+      <artifactId>jazzer-junit</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -360,8 +360,8 @@
           <excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS,JAVA_OPTS,PARASIFT_JAVA_OPTS</excludedEnvironmentVariables>
           <systemPropertyVariables>
             <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
-            <parasift.data>${parasift.data}</parasift.data>
             <parasift.differential>${parasift.differential}</parasift.differential>
+            <jazzer.hooks>${jazzer.hooks}</jazzer.hooks>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -563,6 +563,7 @@
                 <jvmArg>-XX:TieredStopAtLevel=1</jvmArg>
                 <jvmArg>-XX:+UseSerialGC</jvmArg>
                 <jvmArg>-Dparasift.root=${maven.multiModuleProjectDirectory}</jvmArg>
+                <jvmArg>-Djazzer.hooks=false</jvmArg>
                 <jvmArg>-Dparasift.differential=1000</jvmArg>
               </jvmArgs>
               <timeoutConstant>3000</timeoutConstant>
@@ -571,28 +572,48 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw verify -Pfuzz -pl fuzz -am -DskipTests -Dfuzz.target=Tables -Dfuzz.seconds=60 -->
+    <!-- Generates inputs for one fuzz test: ./mvnw test -Pfuzz -pl io -am -Dtest=RecordsFuzzTest#table -->
     <profile>
       <id>fuzz</id>
-      <modules>
-        <module>fuzz</module>
-      </modules>
+      <properties>
+        <fuzz.seconds>60</fuzz.seconds>
+        <jazzer.hooks>true</jazzer.hooks>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <test.jit/>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <JAZZER_FUZZ>1</JAZZER_FUZZ>
+              </environmentVariables>
+              <systemPropertyVariables>
+                <jazzer.instrument>org.parasift.**</jazzer.instrument>
+                <jazzer.max_duration>${fuzz.seconds}s</jazzer.max_duration>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
-    <!-- ./mvnw verify -Pbench: the module that measures, too. Without it an install takes no library for its peers. -->
+    <!-- Adds the benchmarks and the libraries they compare with. -->
     <profile>
       <id>bench</id>
       <modules>
         <module>bench</module>
       </modules>
     </profile>
-    <!-- ./mvnw verify -Pspark: the module for Apache Spark, too, which takes 500 MB of libraries. -->
+    <!-- Adds the Apache Spark module (500 MB of dependencies). -->
     <profile>
       <id>spark</id>
       <modules>
         <module>spark</module>
       </modules>
     </profile>
-    <!-- ./mvnw verify -Plong: twenty times the random texts. -->
+    <!-- Compares the tokenizer with ICU4J on 20 million random strings. -->
     <profile>
       <id>long</id>
       <properties>

@@ -20,6 +20,12 @@
       <groupId>org.parasift</groupId>
       <artifactId>parasift-cli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>org.parasift</groupId>
+      <artifactId>parasift-bom</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+    </dependency>
   </dependencies>
   <build>
     <plugins>
@@ -48,6 +54,7 @@
             </goals>
             <configuration>
               <includeScope>runtime</includeScope>
+              <includeTypes>jar</includeTypes>
               <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/*-LICENSE,META-INF/*/LICENSE,META-INF/THIRD_PARTY_LICENSES.txt</includes>
               <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
               <outputDirectory>${project.build.directory}/licences</outputDirectory>
@@ -70,7 +77,6 @@
               <target>
                 <copy file="${project.basedir}/../cli/target/parasift.jar" tofile="${project.build.directory}/parasift-${project.version}.jar" preservelastmodified="true"/>
                 <java classname="org.parasift.cli.HelpFiles" classpath="${project.build.directory}/parasift-${project.version}.jar" fork="true" failonerror="true">
-                  <jvmarg value="-XX:+UseSerialGC"/>
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="${project.build.directory}/help"/>
                 </java>
@@ -116,6 +122,40 @@
               </descriptors>
               <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Builds independent projects against the installed jars. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-invoker-plugin</artifactId>
+        <configuration>
+          <skipInvocation>${skipTests}</skipInvocation>
+          <skipInstallation>${skipTests}</skipInstallation>
+          <projectsDirectory>src/it</projectsDirectory>
+          <pomIncludes>
+            <pomInclude>consumers/pom.xml</pomInclude>
+          </pomIncludes>
+          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+          <!-- What the outer build has downloaded already is read from its repository; nothing is written there. -->
+          <properties>
+            <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
+            <maven.repo.local.tail.ignoreAvailability>true</maven.repo.local.tail.ignoreAvailability>
+            <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
+          </properties>
+          <goals>
+            <goal>test</goal>
+          </goals>
+          <streamLogsOnFailures>true</streamLogsOnFailures>
+        </configuration>
+        <executions>
+          <execution>
+            <id>consumers</id>
+            <goals>
+              <goal>install</goal>
+              <goal>run</goal>
+            </goals>
           </execution>
         </executions>
       </plugin>

@@ -1,5 +1,6 @@
-package org.parasift.fuzz;
+package org.parasift.io.fuzz;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -10,12 +11,10 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.parasift.train.io.Decompression;
 
-/** Members of gzip: nothing that Java's own reader finds is missed, and damage never ends a file without a word. */
-public final class PackedFiles {
-    private PackedFiles() {}
-
-    /** Called by Jazzer. */
-    public static void fuzzerTestOneInput(byte[] input) throws IOException {
+/** The gzip reader returns everything that the JDK reads and reports all corruption. */
+class GzipFuzzTest {
+    @FuzzTest
+    void decompress(byte[] input) throws IOException {
         byte[] bytes = new byte[input.length + 3];
         bytes[0] = 0x1F;
         bytes[1] = (byte) 0x8B;

@@ -1,25 +1,23 @@
-package org.parasift.fuzz;
+package org.parasift.classify;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.zip.CRC32C;
-import org.parasift.classify.Model;
-import org.parasift.classify.ModelFile;
-import org.parasift.classify.ModelFormatException;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 
-/** Model files whose checksum is right: refused in so many words, or a model that judges texts. */
-public final class ModelFiles {
+/** A model file with a valid checksum is either rejected or usable. */
+class ModelFileFuzzTest {
     private static final Article ARTICLE = Article.of(
             "x", List.of("Troops leave Iraq", "Read more", "The talks went on in Geneva on Tuesday, officials said."));
 
-    private ModelFiles() {}
-
-    /** Called by Jazzer. */
-    public static void fuzzerTestOneInput(byte[] bytes) throws IOException {
+    @FuzzTest
+    void load(byte[] input) throws IOException {
+        byte[] bytes = input.clone();
         if (bytes.length >= 4) {
             CRC32C sum = new CRC32C();
             sum.update(bytes, 0, bytes.length - 4);
@@ -31,6 +29,6 @@ public final class ModelFiles {
         } catch (ModelFormatException refused) {
             return;
         }
-        ParagraphClassifier.of(model).classify(ARTICLE);
+        assertThat(ParagraphClassifier.of(model).classify(ARTICLE)).hasSameSizeAs(ARTICLE.paragraphs());
     }
 }

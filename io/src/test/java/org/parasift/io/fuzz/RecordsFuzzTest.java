@@ -1,5 +1,6 @@
-package org.parasift.fuzz;
+package org.parasift.io.fuzz;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumMap;
@@ -13,13 +14,21 @@ import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.RecordOptions;
 
-/** Labelled tables and JSON: every record is read or refused, and the same whatever pieces the bytes arrive in. */
-final class Records {
+/** Each labelled record is read or rejected, regardless of how the stream is chunked. */
+class RecordsFuzzTest {
     private static final int LARGEST = 300;
 
-    private Records() {}
+    @FuzzTest
+    void table(byte[] bytes) throws IOException {
+        check(bytes, false);
+    }
 
-    static void check(byte[] bytes, boolean json) throws IOException {
+    @FuzzTest
+    void json(byte[] bytes) throws IOException {
+        check(bytes, true);
+    }
+
+    private static void check(byte[] bytes, boolean json) throws IOException {
         boolean lenient = bytes.length % 2 == 0;
         String whole = read(new java.io.ByteArrayInputStream(bytes), json, lenient, bytes.length);
         String pieces = read(Pieces.of(bytes, 1 + bytes.length % 7), json, lenient, bytes.length);

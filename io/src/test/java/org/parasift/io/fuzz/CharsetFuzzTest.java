@@ -1,17 +1,16 @@
-package org.parasift.fuzz;
+package org.parasift.io.fuzz;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TextDecoder;
 
-/** The character set of a text: UTF-8 stays what it is, and what is no text is refused or replaced. */
-public final class CharacterSets {
-    private CharacterSets() {}
-
-    /** Called by Jazzer. */
-    public static void fuzzerTestOneInput(byte[] bytes) {
+/** Valid UTF-8 is unchanged; invalid bytes are rejected, or replaced and counted. */
+class CharsetFuzzTest {
+    @FuzzTest
+    void decode(byte[] bytes) {
         TextDecoder lenient = new TextDecoder(true, true);
         String replaced = lenient.decodeFile(bytes, Optional.empty());
         if (replaced.indexOf('\0') >= 0) {

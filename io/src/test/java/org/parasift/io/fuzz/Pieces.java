@@ -1,4 +1,4 @@
-package org.parasift.fuzz;
+package org.parasift.io.fuzz;
 
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;

@@ -15,6 +15,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <parasift.version>@project.version@</parasift.version>
+    <argLine>-XX:TieredStopAtLevel=1</argLine>
   </properties>
   <dependencies>
     <dependency>

@@ -1,5 +1,6 @@
-package org.parasift.fuzz;
+package org.parasift.io.fuzz;
 
+import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,11 +11,19 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 
-/** What {@code classify} and {@code clean} read: an article or a reason for each record, whatever pieces the bytes arrive in. */
-final class Files {
-    private Files() {}
+/** Each record yields an article or an error, regardless of how the stream is chunked. */
+class DocumentsFuzzTest {
+    @FuzzTest
+    void detectedFormat(byte[] bytes) throws IOException {
+        check(bytes, Optional.empty());
+    }
 
-    static void check(byte[] bytes, Optional<Format> format) throws IOException {
+    @FuzzTest
+    void webArchive(byte[] bytes) throws IOException {
+        check(bytes, Optional.of(Format.WARC));
+    }
+
+    private static void check(byte[] bytes, Optional<Format> format) throws IOException {
         String whole = read(new ByteArrayInputStream(bytes), format, bytes.length);
         String pieces = read(Pieces.of(bytes, 1 + bytes.length % 7), format, bytes.length);
         if (!whole.equals(pieces)) {

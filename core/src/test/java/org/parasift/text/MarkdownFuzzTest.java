@@ -1,18 +1,13 @@
-package org.parasift.fuzz;
+package org.parasift.text;
 
-import com.code_intelligence.jazzer.api.FuzzedDataProvider;
-import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
-import org.parasift.text.Paragraph;
-import org.parasift.text.ParagraphSplitter;
+import com.code_intelligence.jazzer.junit.FuzzTest;
+import java.nio.charset.StandardCharsets;
 
-/** Markdown: each paragraph keeps its number and only loses marks. */
-public final class MarkdownLines {
-    private MarkdownLines() {}
-
-    /** Called by Jazzer. */
-    public static void fuzzerTestOneInput(FuzzedDataProvider data) {
-        Article article = ParagraphSplitter.split("x", data.consumeRemainingAsString());
+/** Removing Markdown syntax keeps every paragraph and only deletes characters. */
+class MarkdownFuzzTest {
+    @FuzzTest
+    void strip(byte[] bytes) {
+        Article article = ParagraphSplitter.split("x", new String(bytes, StandardCharsets.UTF_8));
         Article plain = MarkdownText.plain(article);
         if (plain.paragraphs().size() != article.paragraphs().size()) {
             throw new AssertionError("other paragraphs");

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Somebody has nothing of Parasift but a git URL: clones it, installs parasift-classify, and runs a project that depends on it.
 #
-#   consumers/from-git.sh URL       e.g. file:///home/me/parasift
+#   dist/src/test/from-git.sh URL       e.g. file:///home/me/parasift
 #
 # What Maven has downloaded before is read from its repository; nothing is written there.
 set -eu
@@ -21,9 +21,9 @@ done
 value() { # of an element of the project's pom.xml
     sed -n "s|^ *<$1>\(.*\)</$1>\$|\1|p" pom.xml | head -n 1
 }
-cp -r consumers/src/it/consumers "$room/consumers"
+cp -r dist/src/it/consumers "$room/consumers"
 find "$room/consumers" -name pom.xml -exec sed -i.as-it-was \
     -e "s/@project.version@/$(value version)/" -e "s/@junit.version@/$(value junit.version)/" {} +
 # shellcheck disable=SC2086
-./mvnw $install -f "$room/consumers/pom.xml" test
+./mvnw $install -f "$room/consumers/pom.xml" -pl class-path,module-path test
 echo "a project that depends on parasift-classify of $1 builds and passes its tests"

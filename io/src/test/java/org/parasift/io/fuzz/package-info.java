@@ -1,0 +1,5 @@
+/** Fuzz tests of the readers. Every build replays their seed inputs; docs/reliability.md shows how to generate more. */
+@NullMarked
+package org.parasift.io.fuzz;
+
+import org.jspecify.annotations.NullMarked;
