@@ -10,6 +10,7 @@
   <modules>
     <module>module-path</module>
     <module>class-path</module>
+    <module>examples</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -1,0 +1,107 @@
+package consumer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.io.ArticleIO;
+
+/** Compiles and runs the examples in docs/library.md against the installed jars. */
+class LibraryExamplesTest {
+    private static final Path ROOT = Path.of(System.getProperty("parasift.root"));
+    private static final String SPAM = "Sign up for our newsletter";
+    private static final List<String> STORY = List.of(
+            "The foreign ministers of both countries said on Monday that talks about the border would begin next week.",
+            "Diplomats expect the talks to last until spring, a spokesman for one of the ministers said.");
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void cleansAString() throws Exception {
+        List<String> lines = run("Clean a string");
+        assertEquals(STORY, lines.subList(0, lines.size() - 1));
+        assertTrue(lines.get(STORY.size()).endsWith(": " + SPAM), lines::toString);
+    }
+
+    @Test
+    void cleansAnHtmlPage() throws Exception {
+        assertEquals(STORY, run("Clean an HTML page"));
+    }
+
+    @Test
+    void trainsAModel() throws Exception {
+        Path seeds = Files.createDirectory(folder.resolve("seeds"));
+        try (Stream<Path> files = Files.list(ROOT.resolve("seeds"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, seeds.resolve(file.getFileName()));
+            }
+        }
+        assertEquals(List.of("[on-topic, spam]"), run("Train a model"));
+        ParagraphClassifier trained = ParagraphClassifier.load(folder.resolve("model.psm"));
+        assertEquals(List.of("on-topic", "spam"), trained.model().labels());
+    }
+
+    @Test
+    void classifiesParagraphs() throws Exception {
+        Stream<String> decisions = run("Classify paragraphs").stream().map(line -> line.substring(0, 4));
+        assertEquals(List.of("KEEP", "KEEP", "DROP"), decisions.toList());
+    }
+
+    @Test
+    void tokenizes() throws Exception {
+        assertEquals(List.of("0-4 WORD", "5-10 WORD", "11-16 WORD", "17-19 WORD"), run("Tokenize"));
+    }
+
+    @Test
+    void resolvedXGBoostHasArmLibraries() {
+        assertNotNull(getClass().getResource("/lib/macos/aarch64/libxgboost4j.dylib"));
+    }
+
+    @Test
+    void ioHasAStableModuleName() throws Exception {
+        Path jar = Path.of(ArticleIO.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+        assertTrue(ModuleFinder.of(jar).find("org.parasift.io").isPresent());
+    }
+
+    /** Runs the first Java block under a heading and returns the non-blank lines it prints. */
+    private List<String> run(String heading) throws Exception {
+        Matcher example = Pattern.compile("(?s)## " + heading + "\n.*?```java\n((?:import [^\n]*\n)*)(.*?)```")
+                .matcher(Files.readString(ROOT.resolve("docs/library.md")));
+        assertTrue(example.find(), "no example under the heading " + heading);
+        Path source = Files.writeString(folder.resolve("Example.java"), """
+                %s
+                public class Example {
+                    public static void main(String[] args) throws Exception {
+                        String text = String.join("\\n\\n", args);
+                        String html = "<html><body><p>" + String.join("</p><p>", args) + "</p></body></html>";
+                        %s
+                    }
+                }
+                """.formatted(example.group(1), example.group(2)));
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", source.toString()));
+
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        String classPath = "." + System.getProperty("path.separator") + System.getProperty("java.class.path");
+        Path errors = folder.resolve("errors");
+        Process process = new ProcessBuilder(java, "-cp", classPath, "Example", STORY.get(0), STORY.get(1), SPAM)
+                .directory(folder.toFile())
+                .redirectError(errors.toFile())
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        assertEquals(0, process.waitFor(), Files.readString(errors));
+        return output.lines().filter(line -> !line.isBlank()).toList();
+    }
+}
