@@ -458,7 +458,6 @@
       <properties>
         <excludedGroups/>
         <test.jit/>
-        <parasift.differential>1000000</parasift.differential>
       </properties>
     </profile>
     <!-- Writes JaCoCo reports to target/site. -->

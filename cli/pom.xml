@@ -10,6 +10,9 @@
   <artifactId>parasift-cli</artifactId>
   <name>Parasift cli</name>
   <description>The program parasift: verbs, input formats, reports.</description>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class BadInputTest {
     }
 
     @Test
+    @Tag("slow")
     void aLineOf50MegabytesIsClassified() throws IOException {
         byte[] line = new byte[50_000_000];
         byte[] words = "The minister said that talks with Iran would go on ".getBytes(StandardCharsets.UTF_8);

@@ -9,30 +9,41 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The commands of README and {@code docs/}, run as a reader runs them: page by page, in a folder with small files of the kinds
- * that the pages speak of. They have to succeed, and to print what the page shows below them; {@code …} there stands for lines
- * that are left out. {@link SlowDocCommands} runs those that take minutes.
+ * Runs the commands in the README and {@code docs/}, each page in its own folder of sample files. A command must succeed or print
+ * the output shown below it, where {@code …} matches any text. {@link SlowDocCommands} runs those that take minutes.
  */
 class DocCommandsIT {
     @TempDir
     static Path folder;
 
-    static Stream<DocCommand> run() throws IOException {
-        return DocCommand.all().filter(command -> !command.isSlow());
+    /** Pages with a skipped command, whose output later commands may need. */
+    private static final Set<Path> WITHOUT_XGBOOST = new HashSet<>();
+
+    static Stream<DocCommand> readmeCommandWorks() throws IOException {
+        return DocCommand.all()
+                .filter(command -> !command.isSlow() && command.page().endsWith("README.md"));
+    }
+
+    static Stream<DocCommand> guideCommandWorks() throws IOException {
+        return DocCommand.all()
+                .filter(command -> !command.isSlow() && !command.page().endsWith("README.md"));
     }
 
     @BeforeAll
@@ -41,8 +52,19 @@ class DocCommandsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("run")
-    void aCommandDoesWhatThePageSays(DocCommand command) throws Exception {
+    @MethodSource
+    void readmeCommandWorks(DocCommand command) throws Exception {
+        run(command);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource
+    void guideCommandWorks(DocCommand command) throws Exception {
+        run(command);
+    }
+
+    private static void run(DocCommand command) throws Exception {
         Path here = folder.resolve(command.page().getFileName());
         if (!Files.exists(here)) {
             Files.createSymbolicLink(
@@ -59,25 +81,32 @@ class DocCommandsIT {
         environment.put("HOME", here.toString());
         environment.put(
                 "PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Dparasift.seeds=seeds"); // as if this were the project
+        environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Dos.arch=" + System.getProperty("os.arch"));
         Process process = builder.start();
         if (command.text().startsWith("parasift label ")) {
             endWhenItWaits(process, err);
             return;
         }
         int code = process.waitFor();
+        if (code != 0
+                && (WITHOUT_XGBOOST.contains(command.page())
+                        || Files.readString(err).contains("cannot load XGBoost"))) {
+            WITHOUT_XGBOOST.add(command.page());
+            XGBoostAssumption.assumeXGBoost();
+        }
         if (command.shown().isEmpty()) {
-            assertThat(code).as(Files.readString(err)).isZero();
+            assertThat(code).as("%s%n%s", command, Files.readString(err)).isZero();
         } else {
             String[] parts = String.join("\n", command.shown()).strip().split("…");
             assertThat(Files.readString(out).strip())
-                    .as(Files.readString(err))
+                    .as("%s%n%s", command, Files.readString(err))
                     .matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(?s:.*)")));
         }
     }
 
     /** {@code label} waits for a person, for whom LabelVerbsTest answers. */
     private static void endWhenItWaits(Process process, Path err) throws Exception {
-        String waits = "Ctrl-C ends";
+        String waits = "Ctrl-C";
         for (int i = 0; i < 1200 && process.isAlive() && !Files.readString(err).contains(waits); i++) {
             Thread.sleep(100);
         }

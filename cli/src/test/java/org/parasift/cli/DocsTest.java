@@ -31,7 +31,7 @@ class DocsTest {
             List<Path> pages = docs.filter(file -> file.toString().endsWith(".md"))
                     .sorted()
                     .toList();
-            return Stream.concat(Stream.of(Run.PROJECT.resolve("README.md")), pages.stream());
+            return Stream.concat(Stream.of("README.md", "CONTRIBUTING.md").map(Run.PROJECT::resolve), pages.stream());
         }
     }
 

@@ -17,21 +17,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The commands of README and {@code docs/} that build, measure or need Apache Spark, run in a copy of the project, on made-up data
- * and cut short. They have to succeed. That takes a quarter of an hour, so only {@code .ci/run} asks for this class.
+ * Runs the documented commands that build, benchmark or need Spark, shortened and on synthetic data in a copy of the project.
+ * Only {@code .ci/release docs} selects this class.
  */
 class SlowDocCommands {
-    /** What {@code .ci/run} runs itself, and its words for it. */
+    /** Commands that the scripts in {@code .ci} run themselves, and the text that shows it. */
     private static final Map<String, String> IN_CI = Map.of(
-            "\\./mvnw verify( -Pbench(,spark)?)?", "verify -Pbench,spark $conformance",
-            "git clone URL .*|consumers/from-git\\.sh URL|\\./mvnw -pl bom,classify -am install -DskipTests",
-                    "consumers/from-git.sh",
-            "spark-submit --class org\\.parasift\\.spark\\.ClassifyCorpus .*",
+            "\\./mvnw (clean )?verify( -P(lint|slow|bench|spark|,)+)?", "verify -Plint,slow,bench,spark",
+            "git clone URL .*|dist/src/test/from-git\\.sh URL", "dist/src/test/from-git.sh",
+            "spark-submit .*--class org\\.parasift\\.spark\\.ClassifyCorpus .*",
                     "--class org.parasift.spark.ClassifyCorpus");
 
     /** Patterns and their replacements, all applied in this order. */
     private static final List<Map.Entry<String, String>> SHORTER = List.of(
-            Map.entry("^\\./mvnw (?!.*pitest).*", "$0 -DskipTests"),
+            Map.entry("^\\./mvnw (?!.*(pitest|-Pfuzz)).*", "$0 -DskipTests"),
             Map.entry(
                     "pitest:.*",
                     "$0 -DtargetClasses=org.parasift.text.WhiteSpace -DtargetTests='org.parasift.text.*' -DfailWhenNoMutations=false && test -s core/target/pit-reports/mutations.csv"),
@@ -61,7 +60,7 @@ class SlowDocCommands {
                 .isZero();
         DocFiles.fill(copy());
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
-        run("rm -r judged labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
+        run("rm -r judged train/labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
     }
 
     static Stream<String> commands() throws IOException {
@@ -88,7 +87,9 @@ class SlowDocCommands {
     void whatIsLeftToCiIsInThePagesAndInCi() throws IOException {
         List<String> commands = commands().toList();
         assertThat(IN_CI.keySet()).allMatch(pattern -> commands.stream().anyMatch(command -> command.matches(pattern)));
-        assertThat(Run.PROJECT.resolve(".ci/run")).content().contains(IN_CI.values());
+        assertThat(Files.readString(Run.PROJECT.resolve(".ci/run"))
+                        + Files.readString(Run.PROJECT.resolve(".ci/release")))
+                .contains(IN_CI.values());
     }
 
     private static String shorter(String command) {

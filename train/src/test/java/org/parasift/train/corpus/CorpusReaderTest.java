@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,6 +249,7 @@ class CorpusReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void aLineOf50MegabytesIsRead() throws IOException {
         String line = "word ".repeat(10 * 1024 * 1024);
         assertThat(csv("label,text\na,short\nb," + line + "\n")

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
@@ -101,6 +102,7 @@ class NewsPresetTest {
     }
 
     @Test
+    @Tag("slow")
     void theRecipeRunsToTheEndAndTheModelIsRight() throws IOException {
         List<String> told = new ArrayList<>();
         assumeXGBoost();
