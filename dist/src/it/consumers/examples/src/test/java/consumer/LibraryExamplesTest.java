@@ -32,8 +32,9 @@ class LibraryExamplesTest {
     @Test
     void cleansAString() throws Exception {
         List<String> lines = run("Clean a string");
-        assertEquals(STORY, lines.subList(0, lines.size() - 1));
-        assertTrue(lines.get(STORY.size()).endsWith(": " + SPAM), lines::toString);
+        assertEquals(STORY, lines.subList(0, STORY.size()));
+        String removed = String.join("", lines.subList(STORY.size(), lines.size()));
+        assertTrue(removed.matches("[^:]+: " + SPAM), removed);
     }
 
     @Test
