@@ -19,6 +19,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -49,7 +50,9 @@ class QualityCommandTest {
     }
 
     @Test
+    @Tag("slow")
     void everyTableIsThereTwiceTheSameAndWithoutAnyText(@TempDir Path folder) throws IOException {
+        XGBoostAssumption.assumeXGBoost();
         Path data = data(folder.resolve("data"));
         Path first = folder.resolve("first");
         Path second = folder.resolve("second");
