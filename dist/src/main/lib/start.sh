@@ -138,6 +138,7 @@ start() {
         *) shared_classes "$jar" ;;
     esac
     java_options -XX:+UseSerialGC
+    [ -n "$collector" ] || heap= # tuned for the serial collector; ZGC warns about large pages
     # shellcheck disable=SC2086 # options are words
     exec "$java" $compiler $heap ${classes:+"-XX:SharedArchiveFile=$classes" -Xshare:auto -Xlog:cds=off -Xlog:cds+dynamic=off} \
         -Dparasift.root="$root" -Dparasift.seeds="$seeds" -Dparasift.terminal="$terminal" -Dparasift.columns="$columns" \
