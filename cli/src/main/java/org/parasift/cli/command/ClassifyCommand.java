@@ -1,27 +1,19 @@
 package org.parasift.cli.command;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Verdict;
 import org.parasift.cli.output.ArticleOutcomes;
-import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
-import org.parasift.io.document.Format;
-import org.parasift.io.document.Layout;
-import org.parasift.io.internal.write.Csv;
-import org.parasift.io.internal.write.JsonRecords;
-import org.parasift.train.io.JsonWriter;
+import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.write.PredictionRecords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,17 +33,6 @@ import picocli.CommandLine.Option;
                   parasift classify texts.txt --from lines --to labels --threads 2 -o labels.txt
                   parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --threads 4 --resume""")
 final class ClassifyCommand extends Verb {
-    enum To {
-        /** A line a paragraph. */
-        CSV,
-        /** A line a record. */
-        JSONL,
-        /** Aligned, for people. */
-        TEXT,
-        /** The label of a paragraph a line, and nothing else. */
-        LABELS
-    }
-
     @Mixin
     private final InputOptions input = new InputOptions();
 
@@ -62,7 +43,7 @@ final class ClassifyCommand extends Verb {
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
             description = "csv, jsonl, text, or labels: the label of a paragraph a line (default: csv).")
-    private To to = To.CSV;
+    private PredictionFormat to = PredictionFormat.CSV;
 
     @Mixin
     private final PhraseOptions phrases = new PhraseOptions();
@@ -82,6 +63,7 @@ final class ClassifyCommand extends Verb {
     @Override
     int run() throws IOException {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
+        to = output.format(to, List.of(PredictionFormat.JSONL));
         Model read = model.read(console);
         input.readFor(read);
         rules = phrases.rules();
@@ -93,147 +75,29 @@ final class ClassifyCommand extends Verb {
 
     private int write(ParagraphClassifier classifier, @Nullable OutputFiles files) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
-        boolean fresh = files == null || files.records() == 0;
-        if (to == To.CSV && fresh) {
-            String head = Csv.line("article", "index", "start", "end", "label", "probability", "decision", "text");
-            out.write(rules.isEmpty() ? head : withReason(head, "reason"));
+        PredictionRecords records =
+                new PredictionRecords(to, !rules.isEmpty(), csvSafe, files == null && console.isColoured());
+        if (files == null || files.records() == 0) {
+            out.write(records.header());
         }
-        if (to == To.LABELS && input.isLines() && rules.isEmpty()) {
+        if (to == PredictionFormat.LABELS && input.isLines() && rules.isEmpty()) {
             return new LineRun(console, input, classifier).run(out, files);
         }
         ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(classifier));
-        boolean coloured = files == null && console.isColoured();
         DocumentRun run = new DocumentRun(console, input, files, files == null);
-        int code = run.run(document -> record(cleaner, document, coloured), (document, record) -> out.write(record));
+        int code = run.run(document -> record(cleaner, records, document), (document, record) -> out.write(record));
         out.flush();
         run.sum();
         outcomes.tellLanguages(console);
         return code;
     }
 
-    private String record(ArticleCleaner cleaner, Document document, boolean coloured) {
-        if (document instanceof Document.Text text) {
-            CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
-            outcomes.count(result);
-            return switch (to) {
-                case CSV -> csv(text, result);
-                case JSONL -> json(text, result);
-                case TEXT -> aligned(text, result, coloured);
-                case LABELS -> labels(result.verdicts());
-            };
+    private String record(ArticleCleaner cleaner, PredictionRecords records, Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return records.of((Document.Failed) document);
         }
-        String reason = document instanceof Document.Failed failure ? failure.reason() : "";
-        return switch (to) {
-            case CSV -> {
-                String line = Csv.line(safe(document.id()), "", "", "", "", "", "ERROR", safe(reason));
-                yield rules.isEmpty() ? line : withReason(line, "");
-            }
-            case JSONL -> JsonRecords.failed(document.id(), reason);
-            case TEXT -> document.id() + "\n       ERROR   " + reason + "\n\n";
-            case LABELS -> LineRun.ERROR + "\n";
-        };
-    }
-
-    /** A line with one more column, for the phrase that decided. */
-    private static String withReason(String line, String reason) {
-        return line.substring(0, line.length() - 1) + "," + Csv.line(reason);
-    }
-
-    private String csv(Document.Text document, CleanedArticle result) {
-        StringBuilder lines = new StringBuilder();
-        for (Verdict verdict : result.verdicts()) {
-            String line = Csv.line(
-                    safe(document.id()),
-                    verdict.paragraph().index(),
-                    verdict.paragraph().start(),
-                    verdict.paragraph().end(),
-                    safe(verdict.label()),
-                    Figures.probability(verdict.probability()),
-                    verdict.decision(),
-                    safe(document.article().text(verdict.paragraph())));
-            lines.append(
-                    rules.isEmpty()
-                            ? line
-                            : withReason(
-                                    line,
-                                    result.rule(verdict.paragraph().index()).orElse("")));
-        }
-        return lines.toString();
-    }
-
-    private static String json(Document.Text document, CleanedArticle result) {
-        JsonWriter ours = JsonRecords.ok(document);
-        if (document.origin().format() == Format.TEXT) {
-            ours.put("layout", Layout.of(document.article()).field());
-        }
-        List<JsonWriter> paragraphs = new ArrayList<>();
-        for (Verdict verdict : result.verdicts()) {
-            JsonWriter paragraph = new JsonWriter()
-                    .put("index", verdict.paragraph().index())
-                    .put("start", verdict.paragraph().start())
-                    .put("end", verdict.paragraph().end())
-                    .put("label", verdict.label())
-                    .putJson("probability", Figures.probability(verdict.probability()))
-                    .put("decision", verdict.decision().toString());
-            String reason = result.rule(verdict.paragraph().index()).orElse("");
-            paragraphs.add((reason.isEmpty() ? paragraph : paragraph.put("reason", reason))
-                    .put("text", document.article().text(verdict.paragraph())));
-        }
-        return JsonRecords.done(
-                document,
-                Optional.empty(),
-                JsonRecords.withOutcome(ours.put("paragraphs", paragraphs), result.outcome()));
-    }
-
-    private static String aligned(Document.Text document, CleanedArticle result, boolean coloured) {
-        StringBuilder lines = new StringBuilder(document.id());
-        if (document.origin().format() == Format.TEXT) {
-            lines.append("  (").append(Layout.of(document.article()).words()).append(')');
-        }
-        lines.append('\n');
-        int width = result.verdicts().stream()
-                .mapToInt(v -> v.label().length())
-                .max()
-                .orElse(0);
-        for (Verdict verdict : result.verdicts()) {
-            String reason = result.rule(verdict.paragraph().index()).orElse("");
-            String index = Integer.toString(verdict.paragraph().index());
-            lines.append(" ".repeat(Math.max(1, 5 - index.length())))
-                    .append(index)
-                    .append("  ")
-                    .append(coloured ? coloured(verdict.decision()) : verdict.decision())
-                    .append(" ".repeat(8 - verdict.decision().toString().length()))
-                    .append(verdict.label())
-                    .append(" ".repeat(width - verdict.label().length() + 2))
-                    .append(Figures.probability(verdict.probability()))
-                    .append("  ")
-                    .append(reason.isEmpty() ? "" : "[" + reason + "] ")
-                    .append(document.article().text(verdict.paragraph()).replaceAll("\\s+", " "))
-                    .append('\n');
-        }
-        return lines.append('\n').toString();
-    }
-
-    private static String labels(List<Verdict> verdicts) {
-        StringBuilder lines = new StringBuilder();
-        for (Verdict verdict : verdicts) {
-            lines.append(verdict.label().replaceAll("\\R", " ")).append('\n');
-        }
-        return lines.toString();
-    }
-
-    private static String coloured(Decision decision) {
-        String colour =
-                switch (decision) {
-                    case KEEP -> "32";
-                    case REVIEW -> "33";
-                    case DROP -> "31";
-                };
-        return "\u001B[" + colour + "m" + decision + "\u001B[0m";
-    }
-
-    private String safe(String value) {
-        boolean runs = csvSafe && !value.isEmpty() && "=+-@\t\r\n＝＋－＠".indexOf(value.charAt(0)) >= 0;
-        return runs ? "'" + value : value;
+        CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
+        outcomes.count(result);
+        return records.of(text, result);
     }
 }

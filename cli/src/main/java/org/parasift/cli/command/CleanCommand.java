@@ -1,9 +1,12 @@
 package org.parasift.cli.command;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
@@ -15,11 +18,11 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
-import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
-import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.io.internal.write.RemovedRecord;
-import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,15 +44,6 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 final class CleanCommand extends Verb {
-    enum To {
-        TEXT,
-        /** A line a record, with the text cleaned. */
-        JSONL
-    }
-
-    /** What becomes of a record. */
-    private record Cleaned(String text, String removed) {}
-
     @Mixin
     private final InputOptions input = new InputOptions();
 
@@ -60,7 +54,7 @@ final class CleanCommand extends Verb {
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
             description = "text or jsonl (default: text).")
-    private To to = To.TEXT;
+    private OutputFormat to = OutputFormat.TEXT;
 
     @Mixin
     private final PhraseOptions phrases = new PhraseOptions();
@@ -92,10 +86,34 @@ final class CleanCommand extends Verb {
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
 
     @Override
-    int run() throws IOException {
+    OverwriteGuard checkFiles() throws IOException {
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
         }
+        to = output.format(to, List.of(OutputFormat.JSONL));
+        List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--report"));
+        if (folder == null && !output.toFile()) {
+            outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
+        }
+        String first = input.names().get(0);
+        boolean inPlace = input.names().size() == 1
+                && output.file()
+                        .filter(file -> Files.isRegularFile(file) && OverwriteGuard.same(file, Path.of(first)))
+                        .isPresent();
+        if (inPlace) {
+            Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
+            check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
+        }
+        return new OverwriteGuard(
+                spec,
+                Set.of("--output", "--removed", "--report", "--out-dir"),
+                outputs,
+                inPlace,
+                folder != null && Files.isDirectory(folder));
+    }
+
+    @Override
+    int run() throws IOException {
         boolean elsewhere = folder != null || output.toFile();
         check(!(folder != null && output.toFile()), "--out-dir and -o exclude each other");
         check(!output.resume() || elsewhere, "--resume needs -o FILE or --out-dir");
@@ -119,7 +137,7 @@ final class CleanCommand extends Verb {
         if (folder == null) {
             code = output.run(console, others, how, files -> toOne(cleaner, files));
         } else {
-            try (OutputFolder into = OutputFolder.open(folder, to == To.JSONL ? ".jsonl" : ".txt")) {
+            try (OutputFolder into = OutputFolder.open(folder, to.suffix())) {
                 code = output.run(console, others, how, files -> toFolder(cleaner, files, into));
             }
         }
@@ -143,18 +161,18 @@ final class CleanCommand extends Verb {
         JoinedTexts joined =
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
         DocumentRun run = new DocumentRun(console, input, files, own == null);
-        int code = run.run(document -> clean(cleaner, document, ""), new DocumentRun.Sink<Cleaned>() {
+        int code = run.run(document -> clean(cleaner, document, ""), new DocumentRun.Sink<Entry>() {
             @Override
-            public void write(Document document, Cleaned cleaned) throws IOException {
-                out.write(spans == null && to == To.TEXT ? joined.next(cleaned.text()) : cleaned.text());
+            public void write(Document document, Entry cleaned) throws IOException {
+                out.write(spans == null && to == OutputFormat.TEXT ? joined.next(cleaned.text()) : cleaned.text());
                 if (spans != null) {
-                    spans.write(cleaned.removed());
+                    spans.write(cleaned.log());
                 }
             }
 
             @Override
             public void end(String blank) throws IOException {
-                if (spans != null && to == To.JSONL) {
+                if (spans != null && to == OutputFormat.JSONL) {
                     spans.write(RemovedRecord.blank(blank));
                 }
             }
@@ -170,21 +188,26 @@ final class CleanCommand extends Verb {
         DocumentRun run = new DocumentRun(console, input, files, OutputOptions.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
-                        ? new Cleaned("", "")
+                        ? new Entry("", "")
                         : clean(cleaner, document, into.name(document)),
-                new DocumentRun.Sink<Cleaned>() {
+                new DocumentRun.Sink<Entry>() {
                     @Override
-                    public void write(Document document, Cleaned cleaned) throws IOException {
+                    public void write(Document document, Entry cleaned) throws IOException {
                         String name = into.name(document);
                         if (document instanceof Document.Text && !into.take(name)) {
                             run.fail(name + ": two records have this name (expected ids that differ)");
                             return;
                         }
-                        if (document instanceof Document.Text && !(leave && into.has(name))) {
+                        if (document instanceof Document.Text text && !(leave && into.has(name))) {
+                            Optional<String> conflict = conflict(text, name);
+                            if (conflict.isPresent()) {
+                                run.fail(name + ": --out-dir would overwrite " + conflict.get());
+                                return;
+                            }
                             into.write(name, cleaned.text());
                         }
                         if (spans != null) {
-                            spans.write(cleaned.removed());
+                            spans.write(cleaned.log());
                         }
                     }
 
@@ -197,23 +220,25 @@ final class CleanCommand extends Verb {
         return code;
     }
 
-    private Cleaned clean(ArticleCleaner cleaner, Document document, String file) {
-        if (document instanceof Document.Failed failure) {
-            String line = to == To.JSONL ? JsonRecords.failed(failure.id(), failure.reason()) : "";
-            return new Cleaned(line, removed == null ? "" : RemovedRecord.failed(failure, to == To.JSONL));
+    private Entry clean(ArticleCleaner cleaner, Document document, String file) {
+        CleanedRecords records = new CleanedRecords(to, removed != null);
+        if (!(document instanceof Document.Text text)) {
+            return records.of((Document.Failed) document);
         }
-        Document.Text text = (Document.Text) document;
         CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
         outcomes.count(result);
-        String rest = result.text();
-        String marked = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest;
-        boolean json = to == To.JSONL;
-        boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
-        String ended = lineEnded ? marked : marked + "\n";
-        JsonWriter ours =
-                JsonRecords.withOutcome(JsonRecords.ok(text).put("removed", result.removedCount()), result.outcome());
-        return new Cleaned(
-                json ? JsonRecords.done(text, Optional.of(rest), ours) : ended,
-                removed == null ? "" : RemovedRecord.line(text, result.removed(), ended.length(), file, json));
+        return records.of(text, result, file);
+    }
+
+    /** Describes the file that writing a record to the output folder would destroy, if any. */
+    private Optional<String> conflict(Document.Text text, String name) throws IOException {
+        Path target = Objects.requireNonNull(folder).resolve(name);
+        String source = text.origin().file();
+        Optional<String> conflict = guard.conflict(target);
+        boolean inPlace = conflict.isPresent()
+                && OverwriteGuard.same(target, Path.of(source))
+                && InPlaceCleaning.obstacle(source, input.readOptions(), to, true)
+                        .isEmpty();
+        return inPlace ? Optional.empty() : conflict;
     }
 }

@@ -19,6 +19,7 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.internal.read.LineBatches;
 import org.parasift.io.internal.read.LineCursor;
+import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
@@ -29,7 +30,7 @@ import org.parasift.train.io.TextDecoder;
  */
 final class LineRun {
     /** In place of a label. */
-    static final String ERROR = "ERROR";
+    private static final String ERROR = PredictionRecords.ERROR;
 
     private final Console console;
     private final InputOptions input;

@@ -38,11 +38,28 @@ class SingleOutputOption {
 
     /** The file, if one was named. */
     Optional<Path> file() {
+        return file(output, Objects.requireNonNull(verb));
+    }
+
+    /** Resolves a value of this option: a folder gets a file named after the command. */
+    static Optional<Path> file(@Nullable String output, CommandSpec verb) {
         if (output == null || output.equals("-")) {
             return Optional.empty();
         }
         Path path = Path.of(output);
-        return Optional.of(OptionValues.isFolder(output) ? path.resolve(name(Objects.requireNonNull(verb))) : path);
+        return Optional.of(OptionValues.isFolder(output) ? path.resolve(name(verb)) : path);
+    }
+
+    /** Returns the format that the output name selects, unless {@code --to} was given. */
+    <F extends Enum<F>> F format(F chosen, List<F> bySuffix) {
+        if (Objects.requireNonNull(verb).commandLine().getParseResult().hasMatchedOption("--to")) {
+            return chosen;
+        }
+        String name = file().map(Path::toString).orElse("").toUpperCase(Locale.ROOT);
+        return bySuffix.stream()
+                .filter(format -> name.endsWith("." + format.name()))
+                .findFirst()
+                .orElse(chosen);
     }
 
     private Optional<Path> folder() {

@@ -2,6 +2,7 @@ package org.parasift.cli.command;
 
 import java.io.IOException;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.Console;
@@ -14,9 +15,11 @@ import picocli.CommandLine.Spec;
 
 /** A verb of the program. Its options are the annotated fields, which picocli fills in before it calls it. */
 @Command(mixinStandardHelpOptions = true)
-@SuppressWarnings("NullAway.Init") // both fields are set before a verb is asked for anything
+@SuppressWarnings("NullAway.Init") // the fields are set before a verb is asked for anything
 abstract class Verb implements Callable<Integer> {
     Console console;
+
+    OverwriteGuard guard;
 
     @Spec
     CommandSpec spec;
@@ -32,9 +35,16 @@ abstract class Verb implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException {
+        guard = checkFiles();
         int code = run();
         console.out().flush();
         return code;
+    }
+
+    /** Checks that no output replaces an input. Commands with other output options override this. */
+    OverwriteGuard checkFiles() throws IOException {
+        Set<String> options = Set.of("--output", "--report", "--json");
+        return new OverwriteGuard(spec, options, OverwriteGuard.outputs(spec, options), false, false);
     }
 
     /** Ends the verb with a message about its options unless they are as they should be. */

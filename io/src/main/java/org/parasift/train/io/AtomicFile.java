@@ -105,8 +105,8 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Where links lead to, whether there is a file or not. */
-    private static Path linked(Path file) throws IOException {
+    /** Follows symbolic links to the file that would be written, which need not exist. */
+    public static Path linked(Path file) throws IOException {
         Path target = file;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
             if (links == MOST_LINKS) {

@@ -69,6 +69,15 @@ public record JsonObject(
     /** Text as a JSON string; half of a surrogate pair, which UTF-8 cannot hold, is escaped. */
     public static String quote(String text) {
         String json = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+        for (int i = 0; i < json.length(); i++) {
+            if (Character.isSurrogate(json.charAt(i))) {
+                return escapeUnpaired(json);
+            }
+        }
+        return json;
+    }
+
+    private static String escapeUnpaired(String json) {
         return HALF_PAIR
                 .matcher(json)
                 .replaceAll(half -> String.format(

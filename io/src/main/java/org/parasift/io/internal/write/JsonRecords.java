@@ -11,7 +11,7 @@ import org.parasift.train.io.JsonWriter;
  * so that no name of ours meets one of theirs.
  */
 public final class JsonRecords {
-    private static final String OURS = "parasift";
+    private static final String OURS = EarlierResult.MEMBER;
 
     private JsonRecords() {}
 
@@ -29,7 +29,7 @@ public final class JsonRecords {
     public static String done(Document.Text document, Optional<String> text, JsonWriter ours) {
         Optional<JsonObject> json = document.origin().json();
         if (json.isPresent()) {
-            return json.get().with(text, OURS, ours.toString()) + "\n";
+            return EarlierResult.removeFrom(json.get()).with(text, OURS, ours.toString()) + "\n";
         }
         JsonWriter fresh = new JsonWriter().put("id", document.id());
         text.ifPresent(other -> fresh.put("text", other));

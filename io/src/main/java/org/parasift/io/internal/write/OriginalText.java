@@ -10,13 +10,13 @@ import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 
 /** Puts a cleaned text and the record of what was removed from it together again; {@link RemovedRecord} describes that record. */
-public final class OriginalText {
+final class OriginalText {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private OriginalText() {}
 
     /** The original of a text; {@link MalformedDataException} if what was kept does not belong to what was removed. */
-    public static String of(JsonNode record, String kept) {
+    static String of(JsonNode record, String kept) {
         if (kept.length() != record.path("kept").asInt()) {
             throw new MalformedDataException(
                     0,
@@ -44,7 +44,7 @@ public final class OriginalText {
     }
 
     /** The original of a record that was written as a line of JSON: the line it was, or the text. */
-    public static String ofLine(JsonNode record, String line) {
+    static String ofLine(JsonNode record, String line) {
         try {
             if (!record.has("at")) {
                 String mark = record.path("mark").asBoolean() ? "\uFEFF" : "";
@@ -67,6 +67,11 @@ public final class OriginalText {
                     + literal
                     + line.substring(end, end + tail)
                     + line.substring(line.length() - closing);
+            int earlierAt = record.path("earlierAt").asInt();
+            if (earlierAt < 0 || earlierAt > object.length()) {
+                throw new MalformedDataException(0, "a line that is too short");
+            }
+            object = object.substring(0, earlierAt) + record.path("earlier").asText() + object.substring(earlierAt);
             List<Integer> breaks = new ArrayList<>();
             record.path("breaks").forEach(offset -> breaks.add(offset.asInt()));
             return record.path("before").asText()
@@ -78,7 +83,7 @@ public final class OriginalText {
     }
 
     /** Offset after the string that begins at {@code start}. */
-    private static int literalEnd(String line, int start) {
+    static int literalEnd(String line, int start) {
         if (start >= line.length() || line.charAt(start) != '"') {
             throw new MalformedDataException(0, "a line without a text where it should be");
         }

@@ -63,7 +63,10 @@ public final class RemovedRecord {
     }
 
     /** Where in its line a text stood, and what else it takes to get that line back. */
-    private static void putPlace(JsonWriter line, JsonObject json, String text) {
+    private static void putPlace(JsonWriter line, JsonObject original, String text) {
+        EarlierResult.in(original).ifPresent(earlier -> line.put("earlierAt", earlier.start())
+                .put("earlier", original.line().substring(earlier.start(), earlier.end())));
+        JsonObject json = EarlierResult.removeFrom(original);
         String whole = json.line();
         List<Integer> at = List.of(json.start(), json.end(), whole.lastIndexOf('}'), whole.length());
         line.putJson("at", at.toString());

@@ -1,0 +1,189 @@
+package org.parasift.io.internal.write;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.MalformedDataException;
+
+/** Rebuilds the input of a cleaning run from its output and its log of {@link RemovedRecord}s. Not thread-safe. */
+public final class Restorer {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final BufferedReader lines;
+    private final String logName;
+    private final String cleaned;
+    private final Consumer<String> onLost;
+    private long number;
+
+    /**
+     * Creates a restorer.
+     *
+     * @param cleaned the name of the cleaned file or folder
+     * @param onLost receives the cause for each record that was unreadable and cannot be restored
+     */
+    public Restorer(BufferedReader log, String logName, String cleaned, Consumer<String> onLost) {
+        this.lines = log;
+        this.logName = logName;
+        this.cleaned = cleaned;
+        this.onLost = onLost;
+    }
+
+    /** Returns the number of log lines read so far. */
+    public long records() {
+        return number;
+    }
+
+    /** Where the originals go. */
+    public interface Sink {
+        void write(String name, byte[] original) throws IOException;
+    }
+
+    /** Restores the files of a cleaned folder. */
+    public void fromFolder(Sink sink) throws IOException {
+        for (JsonNode record = next(); record != null; record = next()) {
+            if (isLost(record)) {
+                continue;
+            }
+            String name = record.path("file").asText();
+            Path file = Path.of(cleaned).resolve(name).normalize();
+            if (name.isEmpty() || !file.startsWith(Path.of(cleaned).normalize())) {
+                throw mismatch("a line without the name of a file");
+            }
+            try {
+                String kept = Files.readString(file);
+                sink.write(
+                        name,
+                        encoded(
+                                record,
+                                isJson(record)
+                                        ? OriginalText.ofLine(record, kept.replaceFirst("\n\\z", ""))
+                                        : OriginalText.of(record, kept)));
+            } catch (MalformedDataException e) {
+                throw mismatch(String.valueOf(e.getMessage()));
+            } catch (CharacterCodingException e) {
+                throw mismatch(name + " is not UTF-8");
+            } catch (IOException e) {
+                throw new IOException(IoMessages.of(file.toString(), e), e);
+            }
+        }
+    }
+
+    /** Restores the records of one cleaned file. */
+    public void fromFile(BufferedReader kept, Sink out) throws IOException {
+        try {
+            for (JsonNode record = next(); record != null; record = next()) {
+                if (isJson(record)) {
+                    String line = line(kept);
+                    if (line == null) {
+                        throw mismatch("fewer lines than clean has left");
+                    }
+                    if (record.has("source")) {
+                        out.write(
+                                "",
+                                Base64.getDecoder().decode(record.path("source").asText()));
+                    } else if (!isLost(record)) {
+                        out.write("", encoded(record, OriginalText.ofLine(record, line)));
+                    }
+                } else if (!record.has("id")) {
+                    out.write("", encoded(record, record.path("before").asText()));
+                } else if (!isLost(record)) {
+                    out.write(
+                            "",
+                            encoded(
+                                    record,
+                                    OriginalText.of(
+                                            record,
+                                            chars(kept, record.path("kept").asInt()))));
+                }
+            }
+            if (kept.read() >= 0) {
+                throw mismatch("text that no line accounts for");
+            }
+        } catch (MalformedDataException e) {
+            throw mismatch(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The bytes that the original had. */
+    private byte[] encoded(JsonNode record, String original) {
+        String encoding = record.path("encoding").asText("UTF-8");
+        try {
+            return original.getBytes(Charset.forName(encoding));
+        } catch (IllegalArgumentException e) {
+            throw mismatch("the encoding " + MalformedDataException.quote(encoding));
+        }
+    }
+
+    private static boolean isJson(JsonNode record) {
+        return record.path("to").asText().equals("jsonl");
+    }
+
+    /** A record that could not be read then cannot be restored now. */
+    private boolean isLost(JsonNode record) {
+        boolean lost = record.path("status").asText().equals("error");
+        if (lost) {
+            onLost.accept(record.path("reason").asText());
+        }
+        return lost;
+    }
+
+    private @Nullable JsonNode next() throws IOException {
+        String line = line(lines);
+        if (line == null) {
+            return null;
+        }
+        number++;
+        try {
+            JsonNode record = JSON.readTree(line);
+            boolean whole = record.has("kept")
+                    && record.has("original")
+                    && record.path("spans").isArray();
+            if (whole || record.has("reason") || record.has("before")) {
+                return record;
+            }
+        } catch (JsonProcessingException e) {
+            // Refused below, like JSON that clean did not write.
+        }
+        throw mismatch("a line that clean did not write");
+    }
+
+    /** The chars up to the next line feed; a carriage return may stand inside of JSON. */
+    private static @Nullable String line(BufferedReader from) throws IOException {
+        int c = from.read();
+        if (c < 0) {
+            return null;
+        }
+        StringBuilder line = new StringBuilder();
+        for (; c >= 0 && c != '\n'; c = from.read()) {
+            line.append((char) c);
+        }
+        return line.toString();
+    }
+
+    private static String chars(BufferedReader kept, int count) throws IOException {
+        char[] chars = new char[Math.max(0, count)];
+        for (int read = 0; read < chars.length; ) {
+            int more = kept.read(chars, read, chars.length - read);
+            if (more < 0) {
+                throw new MalformedDataException(0, "less text than clean has left");
+            }
+            read += more;
+        }
+        return new String(chars);
+    }
+
+    private InvalidInputException mismatch(String found) {
+        return new InvalidInputException(logName, number, found, "the file that belongs to " + cleaned);
+    }
+}
