@@ -1,6 +1,5 @@
 package org.parasift.cli.label;
 
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
