@@ -18,6 +18,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,14 @@ class DocCommandsIT {
     @BeforeAll
     static void needsAShell() {
         assumeTrue(Files.isExecutable(Path.of("/bin/bash")), "needs bash");
+    }
+
+    /** JUnit warns about links that point out of its temporary folder. */
+    @AfterAll
+    static void deleteLauncherLinks() throws IOException {
+        for (Path page : DocsTest.pages().toList()) {
+            Files.deleteIfExists(folder.resolve(page.getFileName()).resolve("parasift"));
+        }
     }
 
     @ParameterizedTest
