@@ -58,7 +58,7 @@
     <!-- Random texts that the tokenizer and ICU4J must agree on. -->
     <parasift.differential>20000</parasift.differential>
 
-    <!-- Replaying fuzz inputs needs neither Jazzer's agent nor its native libraries. -->
+    <!-- Replaying fuzz inputs needs neither instrumentation nor Jazzer's native libraries. -->
     <jazzer.hooks>false</jazzer.hooks>
 
     <jacoco.argLine/>
@@ -66,7 +66,7 @@
     <excludedGroups>slow</excludedGroups>
     <!-- Test JVMs exit before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1</test.jit>
-    <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
+    <test.jvm.args>-Xms256m -Xmx2g -XX:+UseSerialGC ${test.jit} -XX:ReservedCodeCacheSize=240m -XX:+EnableDynamicAgentLoading --enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</test.jvm.args>
   </properties>
 
   <dependencyManagement>
