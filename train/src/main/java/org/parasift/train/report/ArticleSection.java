@@ -1,5 +1,6 @@
 package org.parasift.train.report;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,36 +15,24 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 
 /** The articles with most errors, each paragraph with its probability and what the model made of it. */
-record ArticleSection(ReportData report, Html page) {
+record ArticleSection(ReportData report) {
     private static final int CHARS = 1500;
 
-    void write() {
+    View view() {
         Corpus corpus = report.corpus();
-        long scored = report.articles();
-        List<List<Prediction>> shown = report.findings().articles();
-        boolean all = shown.size() == scored;
-        String noun = report.noun();
-        page.section("articles", corpus.plain() ? "Texts" : "Articles");
-        page.paragraph((all
-                        ? "All " + Figures.count(shown.size(), noun) + " scored, those with most errors first."
-                        : "Shown: the " + shown.size() + " of " + Figures.count(scored, noun)
-                                + " scored with most errors, most first (at most "
-                                + Findings.ARTICLES + " " + noun + "s or about "
-                                + Figures.count(Findings.PARAGRAPHS) + " paragraphs).")
-                + " Point at or tap a paragraph for its reasons; on paper they are printed.");
-        if (decides()) {
-            page.raw("<p class=\"legend\"><span class=\"code keep\">K</span> keep <span class=\"code review\">R</span>"
-                    + " review <span class=\"code drop\">D</span> drop <span class=\"code none\">–</span> not scored"
-                    + " <span class=\"mark\">✗</span> label differs from the true one</p>");
-        }
+        List<View> items = new ArrayList<>();
         Map<String, Set<Integer>> unscored = corpus.examples().stream()
                 .filter(row -> !row.counts())
                 .collect(Collectors.groupingBy(
                         row -> row.article().id(), Collectors.mapping(Example::paragraph, Collectors.toSet())));
-        for (List<Prediction> own : shown) {
-            article(own, unscored.getOrDefault(own.get(0).example().article().id(), Set.of()));
+        for (List<Prediction> own : report.findings().articles()) {
+            items.add(article(
+                    own, unscored.getOrDefault(own.get(0).example().article().id(), Set.of())));
         }
-        page.end();
+        return View.of("items", items)
+                .and("shown", items.size())
+                .and("total", Figures.count(report.articles(), report.noun()))
+                .and("decides", decides());
     }
 
     /** Whether the labels are those that the model's policy decides on. */
@@ -51,30 +40,25 @@ record ArticleSection(ReportData report, Html page) {
         return report.labels().contains(report.model().policy().dropLabel());
     }
 
-    private void article(List<Prediction> own, Set<Integer> unscored) {
+    private View article(List<Prediction> own, Set<Integer> unscored) {
         Article article = own.get(0).example().article();
         Map<Integer, Prediction> rows = new HashMap<>();
         own.forEach(row -> rows.put(row.example().paragraph(), row));
-        long wrong = Findings.errors(own);
-        String site = own.get(0).example().site();
-        page.raw("<article>");
-        page.element("h3", article.id());
-        page.note((site.isEmpty() ? "" : site + " · ") + Figures.count(own.size(), "row") + ", "
-                + (wrong == 0 ? "no error" : Figures.count(wrong, "error")));
+        List<View> paragraphs = new ArrayList<>();
         for (int p = 0; p < article.paragraphs().size(); p++) {
             Prediction row = rows.get(p);
-            if (row == null) {
-                String note = unscored.contains(p) ? "not sure, not scored" : "no label";
-                page.raw("<div class=\"p none\"><span class=\"code none\">–</span><p>"
-                        + Html.escape(Html.cut(article.text(p), CHARS)) + " <small>" + note + "</small></p></div>");
-            } else {
-                paragraph(row);
-            }
+            View view = row == null
+                    ? View.of("unscored", unscored.contains(p) ? "unsure, not scored" : "no label")
+                    : paragraph(row);
+            paragraphs.add(view.and("text", Html.cut(article.text(p), CHARS)));
         }
-        page.raw("</article>");
+        return View.of("id", article.id())
+                .and("site", own.get(0).example().site())
+                .and("counts", Figures.count(own.size(), "row") + ", " + Figures.count(Findings.errors(own), "error"))
+                .and("paragraphs", paragraphs);
     }
 
-    private void paragraph(Prediction row) {
+    private View paragraph(Prediction row) {
         Example example = row.example();
         DecisionPolicy policy = report.model().policy();
         boolean decides = decides();
@@ -87,15 +71,18 @@ record ArticleSection(ReportData report, Html page) {
         String shown = Figures.probability(probability);
         String about = (decides ? decision + ", P(" + policy.dropLabel() + ") " : row.label() + " ")
                 + shown
-                + (wrong ? "; is " + ErrorSection.truth(example) : "; rightly " + ErrorSection.truth(example));
-        String why = report.findings().why(example).map(ErrorSection::reasons).orElse("no model");
-        String title = about + "\n" + why;
-        page.raw("<div class=\"p " + style + (wrong ? " wrong" : "") + "\" tabindex=\"0\" title=\""
-                + Html.escape(title) + "\"><span class=\"code " + style + "\">"
-                + (decides ? decision.name().substring(0, 1) : "") + "</span><span class=\"prob\">"
-                + Html.escape(shown) + (wrong ? "<br><span class=\"mark\">✗</span>" : "") + "</span><p>"
-                + Html.escape(Html.cut(example.text(), CHARS))
-                + (wrong ? " <small>is " + Html.escape(ErrorSection.truth(example)) + "</small>" : "")
-                + "</p><p class=\"why\">" + Html.escape(about + " — " + why) + "</p></div>");
+                + "; actual: " + ErrorSection.truth(example) + ". ";
+        return View.of("style", style)
+                .and("wrong", wrong)
+                .and("code", decides ? decision.name().substring(0, 1) : "")
+                .and("probability", shown)
+                .and("actual", ErrorSection.truth(example))
+                .and(
+                        "reasons",
+                        about
+                                + report.findings()
+                                        .why(example)
+                                        .map(ErrorSection::reasons)
+                                        .orElse(""));
     }
 }

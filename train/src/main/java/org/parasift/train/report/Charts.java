@@ -163,25 +163,6 @@ final class Charts {
         return plot.svg();
     }
 
-    /** Bars of shares as rows of text, which wrap on a phone and can be copied. */
-    static void shares(Html page, List<Share> shares) {
-        page.raw("<div class=\"bars\">");
-        for (Share share : shares) {
-            page.raw(String.format(
-                    Locale.ROOT,
-                    "<div class=\"bar\"><span>%s</span><svg class=\"track\" viewBox=\"0 0 100 1\""
-                            + " preserveAspectRatio=\"none\" aria-hidden=\"true\"><rect width=\"%.1f\" height=\"1\"/></svg>"
-                            + "<span class=\"value\">%s</span></div>",
-                    Html.escape(share.name),
-                    100 * share.share,
-                    Html.escape(share.value)));
-        }
-        page.raw("</div>");
-    }
-
-    /** A share with its name and what is written beside it. */
-    record Share(String name, double share, String value) {}
-
     /** An interval in words, if there is one. */
     static String interval(Scores scores, String name) {
         Scores.Interval interval = scores.intervals().get(name);

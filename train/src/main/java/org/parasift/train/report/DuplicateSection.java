@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
@@ -14,57 +13,35 @@ import org.parasift.train.corpus.Split;
  * Text that occurs more than once in the data, so that a model may have seen what it is tested on: articles that share text,
  * and rows that are equal word for word, with the same label or with another.
  */
-record DuplicateSection(ReportData report, Html page) {
+record DuplicateSection(ReportData report) {
     private static final int CLUSTERS = 20;
     private static final int NAMES = 6;
     private static final int CONTRADICTIONS = 10;
     private static final int CHARS = 160;
 
-    void write() {
+    View view() {
         Corpus corpus = report.corpus();
         List<List<Article>> clusters = Split.nearDuplicates(corpus);
-        boolean heldOut = report.split().isPresent();
-        page.section("leaks", "Near-duplicates and leaks");
         int inside = clusters.stream().mapToInt(List::size).sum();
-        page.paragraph(
-                clusters.isEmpty()
-                        ? "No two " + report.noun() + "s share enough text to be near-duplicates."
-                        : Figures.count(inside, report.noun()) + " in " + Figures.count(clusters.size(), "cluster")
-                                + " share text with others"
-                                + (heldOut
-                                        ? "; each cluster was held out as a whole, so none of it leaked."
-                                        : "; they are not independent evidence."));
-        if (!clusters.isEmpty()) {
-            list("<ul class=\"plain\">", clusters.stream().map(DuplicateSection::names), CLUSTERS);
-        }
-        if (heldOut) {
-            long copies = copies(report.split().get());
-            page.paragraph(
-                    copies == 0
-                            ? "No scored row stands word for word in another part."
-                            : Figures.count(copies, "scored row") + " of "
-                                    + Figures.count(corpus.counted().size())
-                                    + (copies == 1 ? " stands" : " stand")
-                                    + " word for word in another part too, as a site's"
-                                    + " menu does: on these the model may remember rather than judge.");
-        }
-        contradictions(corpus);
-        page.end();
-    }
-
-    private void contradictions(Corpus corpus) {
         List<List<Example>> found = corpus.counted().stream()
                 .collect(Collectors.groupingBy(Example::text, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
                 .filter(rows -> labels(rows).size() > 1)
                 .toList();
-        if (!found.isEmpty()) {
-            page.paragraph(Figures.count(found.size(), "text") + (found.size() == 1 ? " occurs" : " occur")
-                    + " with different labels"
-                    + (corpus.plain() ? ":" : " (context may decide, or a label is wrong):"));
-            list("<ul>", found.stream().map(DuplicateSection::contradiction), CONTRADICTIONS);
-        }
+        List<String> names = clusters.stream().map(DuplicateSection::names).toList();
+        List<String> conflicts =
+                found.stream().map(DuplicateSection::contradiction).toList();
+        String clustered = Figures.count(inside, report.noun()) + " in " + Figures.count(clusters.size(), "cluster");
+        long copies = report.split().map(DuplicateSection::copies).orElse(0L);
+        return View.of("clustered", inside == 0 ? "" : clustered)
+                .and("clusters", Figures.first(CLUSTERS, names))
+                .and(
+                        "copies",
+                        Figures.count(copies) + " of "
+                                + Figures.count(corpus.counted().size()))
+                .and("conflictCount", found.isEmpty() ? "" : Figures.count(found.size()))
+                .and("conflicts", Figures.first(CONTRADICTIONS, conflicts));
     }
 
     private static String contradiction(List<Example> rows) {
@@ -87,20 +64,8 @@ record DuplicateSection(ReportData report, Html page) {
                 .count();
     }
 
-    /** The first items, and a note if there are more. */
-    private void list(String tag, Stream<String> items, int most) {
-        List<String> some = items.limit(most + 1L).toList();
-        page.raw(tag);
-        some.stream().limit(most).forEach(item -> page.element("li", item));
-        page.raw("</ul>");
-        if (some.size() > most) {
-            page.note("Shown: the first " + most + ".");
-        }
-    }
-
     private static String names(List<Article> cluster) {
-        List<String> names = cluster.stream().limit(NAMES).map(Article::id).toList();
-        return String.join(", ", names)
-                + (cluster.size() > NAMES ? " and " + Figures.count(cluster.size() - NAMES) + " more" : "");
+        return String.join(
+                ", ", Figures.first(NAMES, cluster.stream().map(Article::id).toList()));
     }
 }

@@ -10,39 +10,30 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 
 /** The errors of which the model was surest, with its reasons. */
-record ErrorSection(ReportData report, Html page) {
+record ErrorSection(ReportData report) {
     private static final int CHARS = 400;
     private static final String NOTHING = "nothing known";
 
-    void write() {
+    View view() {
+        List<View> worst = report.findings().worst().stream().map(this::error).toList();
+        return View.of("worst", worst)
+                .and("any", !worst.isEmpty())
+                .and("few", worst.size() <= 5)
+                .and("shown", worst.size())
+                .and("total", Figures.count(Findings.errors(report.predictions()), "error"));
+    }
+
+    private View error(Prediction row) {
+        Example example = row.example();
         Findings findings = report.findings();
-        long wrong = Findings.errors(report.predictions());
-        page.section("errors", "The worst errors");
-        List<Prediction> worst = findings.worst();
-        page.paragraph(
-                worst.isEmpty()
-                        ? "None: every row got its label."
-                        : worst.size() < wrong
-                                ? "The " + worst.size() + " surest of " + Figures.count(wrong, "error")
-                                        + ". Some may be errors of the labels."
-                                : "All " + Figures.count(wrong, "error") + ", the surest first.");
-        page.raw("<ol class=\"errors\">");
-        for (Prediction row : worst) {
-            Example example = row.example();
-            page.raw("<li>");
-            page.paragraph(
-                    "where",
-                    example.article().id()
-                            + (example.article().paragraphs().size() == 1 ? "" : ", paragraph " + example.paragraph())
-                            + (example.site().isEmpty() ? "" : " · " + example.site()));
-            page.raw("<p class=\"verdict\">is <b>" + Html.escape(truth(example)) + "</b>, was given <b>"
-                    + Html.escape(row.label()) + "</b> with "
-                    + Html.escape(Figures.probability(findings.confidence(row))) + "</p>");
-            page.element("blockquote", Html.cut(example.text(), CHARS));
-            findings.why(example).ifPresent(why -> page.paragraph("reasons", reasons(why)));
-            page.raw("</li>");
-        }
-        page.raw("</ol>").end();
+        return View.of("id", example.article().id())
+                .and("paragraph", example.article().paragraphs().size() == 1 ? "" : "" + example.paragraph())
+                .and("site", example.site())
+                .and("actual", truth(example))
+                .and("predicted", row.label())
+                .and("probability", Figures.probability(findings.confidence(row)))
+                .and("text", Html.cut(example.text(), CHARS))
+                .and("reasons", findings.why(example).map(ErrorSection::reasons).orElse(""));
     }
 
     /** The true label, and the kind if there is one. */

@@ -7,23 +7,18 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 
 /** What the model looks at: the strongest weights, or what the columns of its trees contribute. */
-record FeatureSection(ReportData report, Html page) {
+record FeatureSection(ReportData report) {
     private static final int STRONGEST = 15;
 
-    void features() {
+    View view() {
         Model model = report.model();
-        page.section("features", "Strongest features");
         if (model.trees().isPresent() && !report.findings().influences(1).isEmpty()) {
-            influences();
-            return;
+            return influences();
         }
         if (model.size() == 0 || model.names().isEmpty()) {
-            page.paragraph("This model is not a table of named weights; the reasons beside each paragraph show what"
-                            + " counts.")
-                    .end();
-            return;
+            return View.of("unnamed", true);
         }
-        page.raw("<div class=\"figures\">");
+        List<View> labels = new ArrayList<>();
         for (String given : report.labels()) {
             int label = model.labels().indexOf(given);
             if (label < 0) {
@@ -36,33 +31,28 @@ record FeatureSection(ReportData report, Html page) {
                             .thenComparing(this::name))
                     .limit(STRONGEST)
                     .toList();
-            page.raw("<div>").element("h3", "For " + given);
-            List<Charts.Share> shares = new ArrayList<>();
+            List<View> shares = new ArrayList<>();
             for (int row : rows) {
                 double weight = model.weight(row, label);
-                shares.add(new Charts.Share(
+                shares.add(View.bar(
                         Wording.ofFeature(name(row)),
                         weight / model.weight(rows.get(0), label),
                         Figures.signed(weight)));
             }
-            Charts.shares(page, shares);
-            page.raw("</div>");
+            labels.add(View.of("label", given).and("bars", shares));
         }
-        page.raw("</div>")
-                .note("Weights of the model"
-                        + (report.split().isPresent() ? " fitted on all rows; held-out models differ a little." : "."))
-                .end();
+        return View.of("linear", true).and("labels", labels);
     }
 
     private String name(int row) {
         return report.model().names().getOrDefault(report.model().key(row), "");
     }
 
-    private void influences() {
+    private View influences() {
         List<Findings.Influence> strongest = report.findings().influences(STRONGEST);
-        List<Charts.Share> shares = new ArrayList<>();
+        List<View> shares = new ArrayList<>();
         for (Findings.Influence column : strongest) {
-            shares.add(new Charts.Share(
+            shares.add(View.bar(
                     Wording.ofFeature(column.column()),
                     column.size() / strongest.get(0).size(),
                     Figures.score(column.size())
@@ -70,9 +60,7 @@ record FeatureSection(ReportData report, Html page) {
                                     ? ", for " + report.labels().get(1) + " in " + Figures.percent(column.forIt())
                                     : "")));
         }
-        Charts.shares(page, shares);
-        page.note("Mean size of what each column adds to or takes from the score, over a sample of "
-                        + report.rows(report.findings().sampled()) + ".")
-                .end();
+        return View.of("bars", shares)
+                .and("sample", report.rows(report.findings().sampled()));
     }
 }

@@ -1,6 +1,8 @@
 package org.parasift.train.report;
 
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** How the report writes numbers: the same whatever the locale. */
 final class Figures {
@@ -29,9 +31,9 @@ final class Figures {
         return Double.toString(value);
     }
 
-    /** A share in per cent with one decimal; no line breaks before the sign. */
+    /** Formats a fraction as a percentage with one decimal. */
     static String percent(double share) {
-        return String.format(Locale.ROOT, "%.1f\u00A0%%", 100 * share);
+        return String.format(Locale.ROOT, "%.1f%%", 100 * share);
     }
 
     /** A count with commas. */
@@ -42,6 +44,14 @@ final class Figures {
     /** A count with its noun: {@code 1 article}, {@code 5 articles}. */
     static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Truncates a list, ending it with the number of items omitted. */
+    static List<String> first(int limit, List<String> items) {
+        return items.size() <= limit
+                ? items
+                : Stream.concat(items.stream().limit(limit), Stream.of("and " + count(items.size() - limit) + " more"))
+                        .toList();
     }
 
     /** A contribution with its sign; a real minus, as wide as the plus. */

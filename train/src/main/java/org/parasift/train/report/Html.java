@@ -1,78 +1,52 @@
 package org.parasift.train.report;
 
+import com.github.mustachejava.DefaultMustacheFactory;
+import com.github.mustachejava.reflect.MapObjectHandler;
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import org.parasift.train.corpus.Hashes;
+import org.parasift.train.io.Resources;
 
-/**
- * A growing page. What is text is escaped on its way in; only {@link #raw} is not, and is called with our own markup
- * only.
- */
+/** Renders Mustache templates with {@link #escape}. Triple braces are reserved for markup that this package generates. */
 final class Html {
-    private final StringBuilder page = new StringBuilder(1 << 16);
+    private static final DefaultMustacheFactory TEMPLATES =
+            new DefaultMustacheFactory(name -> new StringReader(Resources.text(Html.class, name))) {
+                @Override
+                public void encode(String value, Writer writer) {
+                    try {
+                        writer.write(escape(value));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                }
+            };
 
-    /** Markup as it is, and a line feed. */
-    Html raw(String markup) {
-        page.append(markup).append('\n');
-        return this;
+    static {
+        TEMPLATES.setObjectHandler(new MapObjectHandler());
     }
 
-    /** An element with text in it. */
-    Html element(String tag, String text) {
-        return raw("<" + tag + ">" + escape(text) + "</" + tag + ">");
+    private Html() {}
+
+    /** Renders a template inside a self-contained page. */
+    static String page(String title, String template, View view) {
+        String style = "\n" + Resources.text(Html.class, "report.css");
+        return render(
+                "page",
+                View.of("title", title)
+                        .and("style", style)
+                        .and("styleHash", sha256(style))
+                        .and("body", render(template, view)));
     }
 
-    Html paragraph(String text) {
-        return element("p", text);
-    }
-
-    /** A paragraph that the style sheet shows in its own way. */
-    Html paragraph(String style, String text) {
-        return raw("<p class=\"" + style + "\">" + escape(text) + "</p>");
-    }
-
-    /** What is less important. */
-    Html note(String text) {
-        return paragraph("note", text);
-    }
-
-    /** A heading that can be linked to, and the start of its section. */
-    Html section(String id, String title) {
-        return raw("<section id=\"" + escape(id) + "\">").element("h2", title);
-    }
-
-    Html end() {
-        return raw("</section>");
-    }
-
-    /** A table: first row heads, first column names, the others figures. A wide one scrolls in its own box. */
-    Html table(List<String> head, List<List<String>> rows) {
-        StringBuilder table = new StringBuilder("<div class=\"scroll\"><table><thead><tr>");
-        head.forEach(
-                cell -> table.append("<th scope=\"col\">").append(escape(cell)).append("</th>"));
-        table.append("</tr></thead><tbody>\n");
-        for (List<String> row : rows) {
-            table.append("<tr><th scope=\"row\">").append(escape(row.get(0))).append("</th>");
-            row.stream()
-                    .skip(1)
-                    .forEach(cell -> table.append("<td>").append(escape(cell)).append("</td>"));
-            table.append("</tr>\n");
-        }
-        return raw(table.append("</tbody></table></div>").toString());
-    }
-
-    /** A chart with its caption. */
-    Html figure(String id, String svg, String caption) {
-        return raw("<figure id=\"" + escape(id) + "\">")
-                .raw(svg)
-                .element("figcaption", caption)
-                .raw("</figure>");
-    }
-
-    @Override
-    public String toString() {
-        return page.toString();
+    private static String render(String template, View view) {
+        StringWriter out = new StringWriter();
+        TEMPLATES.compile(template + ".mustache").execute(out, view);
+        return out.toString();
     }
 
     /** What a Content-Security-Policy calls a style sheet that it allows, and no other. */

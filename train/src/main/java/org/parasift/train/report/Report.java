@@ -12,7 +12,6 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.AtomicFile;
-import org.parasift.train.io.Resources;
 
 /**
  * An HTML page about a model and its scores. The page needs no other file, runs no script and loads nothing from any
@@ -59,50 +58,37 @@ public record Report(
     }
 
     public String html() {
-        Html page = new Html();
-        head(page);
-        new SummarySection(this, page).write(warnings);
-        DataSections data = new DataSections(this, page);
-        data.data();
-        data.confusion();
-        ChartSections charts = new ChartSections(this, page);
-        charts.curves();
-        charts.shares();
-        learning.ifPresent(charts::learning);
-        new FeatureSection(this, page).features();
-        new DuplicateSection(this, page).write();
-        new ErrorSection(this, page).write();
-        new ArticleSection(this, page).write();
-        provenance(page);
-        return page.raw("</main></body></html>").toString();
+        DataSections data = new DataSections(this);
+        ChartSections charts = new ChartSections(this);
+        DecisionPolicy policy = model.policy();
+        View view = View.of("noun", noun())
+                .and("plain", corpus.plain())
+                .and("spam", ofSpam())
+                .and("heldOut", split.isPresent())
+                .and(
+                        "scored",
+                        rows(predictions.size())
+                                + (corpus.plain() ? "" : " of " + Figures.count(articles(), "article")))
+                .and("drop", Figures.threshold(policy.drop()))
+                .and("review", policy.review() < policy.drop() ? Figures.threshold(policy.review()) : "")
+                .and("summary", new SummarySection(this).view().and("warnings", warnings))
+                .and("data", data.data())
+                .and("confusion", data.confusion())
+                .and("curves", charts.curves())
+                .and("kinds", charts.kinds())
+                .and("sites", charts.sites())
+                .and("learning", learning.map(ChartSections::learning))
+                .and("features", new FeatureSection(this).view())
+                .and("duplicates", new DuplicateSection(this).view())
+                .and("errors", new ErrorSection(this).view())
+                .and("articles", new ArticleSection(this).view())
+                .and("command", command)
+                .and("provenance", provenance());
+        String name = corpus.name().replaceFirst("^/.*/(?=.)", ""); // reports get shared, so hide local folders
+        return Html.page("Parasift: " + (split.isPresent() ? "training on " : "evaluation on ") + name, "report", view);
     }
 
-    private void head(Html page) {
-        String style = "\n" + Resources.text(Report.class, "report.css");
-        String data =
-                corpus.name().replaceFirst("^/.*/(?=.)", ""); // a page is sent on: its folders are nobody's business
-        String title = "Parasift: " + (split.isPresent() ? "training on " : "evaluation on ") + data;
-        page.raw("""
-                        <!doctype html>
-                        <html lang="en"><head><meta charset="utf-8">
-                        <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src '%s'; \
-                        img-src data:; base-uri 'none'; form-action 'none'">
-                        <meta name="viewport" content="width=device-width, initial-scale=1">
-                        <meta name="color-scheme" content="light dark">
-                        <link rel="icon" href="data:,">""".formatted(Html.sha256(style)))
-                .element("title", title)
-                .raw("<style>" + style + "</style></head><body><main>")
-                .element("h1", title)
-                .raw("""
-                        <nav><a href="#data">Data</a> <a href="#confusion">Confusion</a> <a href="#curves">Curves</a> \
-                        <a href="#features">Features</a> <a href="#leaks">Leaks</a> <a href="#errors">Errors</a> \
-                        <a href="#articles">Articles</a> <a href="#provenance">Provenance</a></nav>""");
-    }
-
-    private void provenance(Html page) {
-        page.section("provenance", "Provenance");
-        page.paragraph("To get this page again (files that lay elsewhere stand without their folders):")
-                .element("pre", command);
+    private List<View> provenance() {
         List<List<String>> rows = new ArrayList<>();
         corpus.hashes().forEach((file, hash) -> rows.add(List.of("SHA-256 of " + file, hash)));
         model.manifest().forEach((key, value) -> {
@@ -112,8 +98,8 @@ public record Report(
                 rows.add(List.of(split.isPresent() ? key : "model: " + key, value));
             }
         });
-        page.raw("<dl>");
-        rows.forEach(row -> page.element("dt", row.get(0)).element("dd", Html.cut(row.get(1), VALUE_CHARS)));
-        page.raw("</dl>").end();
+        return rows.stream()
+                .map(row -> View.of("name", row.get(0)).and("value", Html.cut(row.get(1), VALUE_CHARS)))
+                .toList();
     }
 }

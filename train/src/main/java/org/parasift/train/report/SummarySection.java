@@ -15,18 +15,22 @@ import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.TrainedOn;
 
 /** The scores in one sentence, and what must be known with them. */
-record SummarySection(ReportData report, Html page) {
+record SummarySection(ReportData report) {
     /** More files are counted, not named. */
     private static final int MOST_NAMES = 3;
 
-    void write(List<String> warnings) {
-        page.raw("<section id=\"verdict\">").paragraph("lead", sentence());
-        if (known()) {
-            page.paragraph(
-                    "warning", "The model was trained on " + trainedOn() + ": these scores say nothing of other data.");
-        }
-        warnings.forEach(warning -> page.paragraph("warning", warning));
-        page.end();
+    View view() {
+        Scores scores = report.evaluation().scores();
+        View view = report.ofSpam()
+                ? baseline(of -> of.label(ReportData.SPAM).f1())
+                        .and(
+                                "recall",
+                                Figures.percent(scores.label(ReportData.SPAM).recall()))
+                        .and("lost", Figures.percent(1 - scores.kept()))
+                : baseline(Scores::accuracy);
+        return view.and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
+                .and("customThresholds", !report.model().policy().equals(DecisionPolicy.STANDARD))
+                .and("trainedOn", known() ? trainedOn() : "");
     }
 
     /** Those of the data that a finished model was trained on. */
@@ -47,44 +51,17 @@ record SummarySection(ReportData report, Html page) {
         return !files().isEmpty() || report.evaluation().onTrainingData();
     }
 
-    private String sentence() {
-        Scores scores = report.evaluation().scores();
-        String where = "On " + report.rows(report.predictions().size())
-                + (report.corpus().plain() ? "" : " of " + Figures.count(report.articles(), "article"))
-                + (report.split().isPresent() ? " held out from training" : "");
-        if (report.ofSpam()) {
-            Scores.PerLabel spam = scores.label(ReportData.SPAM);
-            return where + ", the model " + thresholds() + "finds " + Figures.percent(spam.recall())
-                    + " of the spam and loses " + Figures.percent(1 - scores.kept()) + " of the rest: F1 "
-                    + Figures.score(spam.f1())
-                    + Charts.interval(scores, "f1 spam") + "; "
-                    + beside(of -> of.label(ReportData.SPAM).f1()) + ".";
-        }
-        return where + ", the model gives " + Figures.percent(scores.accuracy()) + " the right label"
-                + Charts.interval(scores, "accuracy") + "; " + beside(Scores::accuracy) + ".";
-    }
-
-    /** Said if they are not those that every model has at first. */
-    private String thresholds() {
-        DecisionPolicy policy = report.model().policy();
-        if (policy.equals(DecisionPolicy.STANDARD)) {
-            return "";
-        }
-        return "(dropping from P(spam) " + Figures.threshold(policy.drop()) + " on"
-                + (policy.review() < policy.drop()
-                        ? ", reviewing from " + Figures.threshold(policy.review()) + " on) "
-                        : ") ");
-    }
-
-    private String beside(ToDoubleFunction<Scores> figure) {
+    private View baseline(ToDoubleFunction<Scores> figure) {
         double own = figure.applyAsDouble(report.evaluation().scores());
         Map.Entry<String, Scores> best = report.evaluation().baselines().entrySet().stream()
                 .max(Comparator.comparingDouble(entry -> figure.applyAsDouble(entry.getValue())))
                 .orElseThrow();
         double other = figure.applyAsDouble(best.getValue());
-        String rule = "the best simple rule (" + best.getKey() + ", " + Figures.score(other) + ") ";
+        View view = View.of("score", Figures.score(own))
+                .and("baseline", best.getKey())
+                .and("baselineScore", Figures.score(other));
         if (known()) {
-            return rule + "has seen none of them";
+            return view.and("comparison", "was not trained on this data");
         }
         List<Prediction> rows = report.predictions();
         List<Example> examples = rows.stream().map(Prediction::example).toList();
@@ -95,17 +72,18 @@ record SummarySection(ReportData report, Html page) {
                 rows,
                 SamplingUnits.of(report.corpus()),
                 1);
-        return rule + verdict(comparison.isClear() && comparison.f1().value() > 0 == own > other, own, other);
+        return view.and(
+                "comparison", verdict(comparison.isClear() && comparison.f1().value() > 0 == own > other, own, other));
     }
 
     /** @param clear whether the difference is beyond chance */
     static String verdict(boolean clear, double own, double other) {
         if (own == other) {
-            return "does as well";
+            return "scores the same";
         }
         if (clear) {
-            return own > other ? "is clearly beaten" : "is clearly better";
+            return own > other ? "is significantly worse" : "is significantly better";
         }
-        return own > other ? "is beaten, but not beyond chance" : "does better, but not beyond chance";
+        return own > other ? "scores lower, but not significantly" : "scores higher, but not significantly";
     }
 }

@@ -69,20 +69,20 @@ class ReportTest {
 
     @Test
     void aRuleIsBeatenClearlyOnlyBeyondChance() {
-        assertThat(SummarySection.verdict(true, 0.99, 0.979)).isEqualTo("is clearly beaten");
-        assertThat(SummarySection.verdict(true, 0.95, 0.979)).isEqualTo("is clearly better");
-        assertThat(SummarySection.verdict(false, 1, 0.979)).isEqualTo("is beaten, but not beyond chance");
-        assertThat(SummarySection.verdict(false, 0.95, 0.979)).isEqualTo("does better, but not beyond chance");
-        assertThat(SummarySection.verdict(false, 1, 1)).isEqualTo("does as well");
+        assertThat(SummarySection.verdict(true, 0.99, 0.979)).isEqualTo("is significantly worse");
+        assertThat(SummarySection.verdict(true, 0.95, 0.979)).isEqualTo("is significantly better");
+        assertThat(SummarySection.verdict(false, 1, 0.979)).isEqualTo("scores lower, but not significantly");
+        assertThat(SummarySection.verdict(false, 0.95, 0.979)).isEqualTo("scores higher, but not significantly");
+        assertThat(SummarySection.verdict(false, 1, 1)).isEqualTo("scores the same");
     }
 
     /** Five articles decide nothing, however good the score. */
     @Test
     void thePageOfAFewArticlesClaimsNothing() throws IOException {
         assertThat(ofSeeds().html())
-                .containsPattern("the best simple rule \\(.*\\) (is beaten|does better|does as well)")
+                .containsPattern("The best baseline \\(.*\\) scores (lower|higher|the same)")
                 .contains("There are too few articles to say whether more would help.")
-                .doesNotContain("is clearly", "should help", "helps little");
+                .doesNotContain("is significantly", "should help", "helps little");
     }
 
     /** Three articles: one with errors in the middle, one of which no row is sure. */
@@ -115,14 +115,14 @@ class ReportTest {
                 .html();
         assertThat(html)
                 .contains(
-                        "4 paragraphs of 2 articles scored, 1 left out as not sure, among them all of 1 further article.",
-                        "All 2 articles scored, those with most errors first.")
+                        "4 paragraphs of 2 articles scored, 1 excluded as unsure, including all of 1 further article.",
+                        "Showing 2 of 2 articles, most errors first.")
                 .containsSubsequence("<h3>wrong</h3>", "<h3>right</h3>");
     }
 
     @Test
     void linesThatStandInOtherPartsAreCounted() throws IOException {
-        assertThat(ofArticles(4).html()).contains("8 scored rows of 40 stand word for word in another part too");
+        assertThat(ofArticles(4).html()).contains("memorized them: 8 of 40.");
     }
 
     /** Half of each article is the site's menu, so all are held out together and nothing is left to learn from. */
@@ -199,8 +199,8 @@ class ReportTest {
                         "On 99 paragraphs of 5 articles held out from training, the model finds",
                         "99 paragraphs prove nothing",
                         "2 articles in 1 cluster share text",
-                        "No scored row stands word for word in another part.",
-                        "All 2 errors, the surest first.",
+                        "memorized them: 0 of 99.",
+                        "Showing 2 of 2 errors, most confident first.",
                         "@media print",
                         "prefers-color-scheme: dark",
                         "parasift train seeds",
@@ -262,9 +262,7 @@ class ReportTest {
                         "parasift train rows.csv")
                 .html();
         assertThat(html)
-                .contains(
-                        "the model gives 100.0\u00A0% the right label",
-                        "For tech", "Shown: the 40 of 90 texts scored with most errors")
+                .contains("the model has an accuracy of 1.000", "For tech", "Showing 40 of 90 texts, most errors")
                 .doesNotContain("spam found");
     }
 
@@ -306,16 +304,15 @@ class ReportTest {
     @Test
     void theVerdictFollowsTheThresholdsNotTheLikelierLabel() throws IOException {
         Report even = evaluated(trees());
-        assertThat(even.html()).contains("the model finds ").doesNotContain("(dropping from");
+        assertThat(even.html()).contains("the model finds ").doesNotContain("(drop threshold");
         long spam = even.evaluation().scores().count("spam", "spam");
         assertThat(spam).isPositive();
         // logistic(1) is 0.73: all that is short would be called spam and is only to be reviewed.
         Report careful = evaluated(trees().with(new DecisionPolicy("spam", 0.6, 0.9)));
         assertThat(careful.html())
                 .contains(
-                        "the model (dropping from P(spam) 0.9 on, reviewing from 0.6 on) finds 0.0\u00A0% of the spam and"
-                                + " loses 0.0\u00A0% of the rest",
-                        "Reviewed from P(spam) 0.6, dropped from 0.9.", ">R</span>");
+                        "the model (drop threshold 0.9, review threshold 0.6) finds 0.0% of the spam and loses 0.0%",
+                        "review from 0.6, drop from 0.9.", ">R</span>");
         assertThat(careful.evaluation().scores().count("spam", "spam")).isZero();
         assertThat(careful.evaluation().scores().count("spam", "on-topic"))
                 .isEqualTo(even.evaluation().scores().label("spam").support());
@@ -327,8 +324,8 @@ class ReportTest {
     void treesShowWhatTheirColumnsContribute() throws IOException {
         String html = evaluated(trees()).html();
         assertThat(html)
-                .contains("Mean size of what each column adds", "<span>characters</span>", "for spam in ")
-                .doesNotContain("NaN", "not a table of named weights", "repetition:");
+                .contains("Mean absolute contribution", "<span>characters</span>", "for spam in ")
+                .doesNotContain("NaN", "no named weights", "repetition:");
     }
 
     @Test

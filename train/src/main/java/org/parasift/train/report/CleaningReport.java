@@ -1,0 +1,206 @@
+package org.parasift.train.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToLongFunction;
+import java.util.stream.IntStream;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Outcome;
+import org.parasift.classify.RemovedSpan;
+
+/**
+ * Builds an HTML page that shows what a cleaning run removed. It needs no labels. Memory use and page size are bounded
+ * for any number of articles. Not thread-safe.
+ */
+public final class CleaningReport {
+    private static final int TRACKED = 20_000;
+    private static final int ROWS = 30;
+    private static final int ARTICLES = 15;
+    private static final int PARAGRAPHS = 150;
+    private static final int CHARS = 300;
+    private static final String OTHER = "(all others)";
+
+    private final Totals totals = new Totals();
+    private final Map<String, Totals> sites = new HashMap<>();
+    private final Map<String, Long> reasons = new HashMap<>();
+    private final Map<String, Long> lines = new HashMap<>();
+    private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
+    private final List<Excerpt> shortened = new ArrayList<>();
+    private final List<Excerpt> emptied = new ArrayList<>();
+    private long undercount;
+    private long failed;
+
+    private record Excerpt(long lostChars, View view) {}
+
+    private static final class Totals {
+        long articles;
+        long paragraphs;
+        long removed;
+        long chars;
+        long lostChars;
+
+        void add(Totals other) {
+            articles += other.articles;
+            paragraphs += other.paragraphs;
+            removed += other.removed;
+            chars += other.chars;
+            lostChars += other.lostChars;
+        }
+
+        String fraction() {
+            return Figures.percent((double) lostChars / Math.max(1, chars));
+        }
+
+        List<String> row(String name) {
+            return List.of(name, Figures.count(articles), Figures.count(removed), fraction());
+        }
+    }
+
+    /** Adds an article. The site is empty if it is unknown. */
+    public void add(String id, String site, CleanedArticle article) {
+        Totals own = new Totals();
+        own.articles = 1;
+        own.paragraphs = article.verdicts().size();
+        own.removed = article.removedCount();
+        own.chars = article.original().text().length();
+        for (RemovedSpan span : article.removed()) {
+            own.lostChars += span.text().length();
+            reasons.merge(tracked(reasons, span.reason()), 1L, Long::sum);
+            countLine(Html.cut(span.text().strip(), CHARS));
+        }
+        String name = site.isEmpty() ? "(unknown site)" : site;
+        totals.add(own);
+        sites.computeIfAbsent(tracked(sites, name), key -> new Totals()).add(own);
+        outcomes.merge(article.outcome(), 1L, Long::sum);
+
+        // Emptied articles are ranked separately, or they would crowd out all others.
+        List<Excerpt> ranking = article.outcome() == Outcome.EMPTIED ? emptied : shortened;
+        int rank = (int) ranking.stream()
+                .filter(other -> other.lostChars >= own.lostChars)
+                .count();
+        if (own.removed > 0 && rank < ARTICLES) {
+            View view = excerpt(article)
+                    .and("id", Html.cut(id, CHARS))
+                    .and("site", Html.cut(name, CHARS))
+                    .and("lost", Figures.count(own.lostChars, "character"))
+                    .and("fraction", own.fraction());
+            ranking.add(rank, new Excerpt(own.lostChars, view));
+            ranking.subList(Math.min(ARTICLES, ranking.size()), ranking.size()).clear();
+        }
+    }
+
+    /** Counts a record that could not be read. */
+    public void addFailure() {
+        failed++;
+    }
+
+    /** Renders the page, which is self-contained and has no scripts. */
+    public String html() {
+        List<List<String>> outcomeRows = new ArrayList<>();
+        outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), Figures.count(count))));
+        List<View> frequent = top(lines, count -> count).stream()
+                .map(line -> View.of("text", line.getKey()).and("count", Figures.count(line.getValue())))
+                .toList();
+        View view = View.of("total", Figures.count(totals.articles, "article"))
+                .and("removed", Figures.count(totals.removed))
+                .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
+                .and("fraction", totals.fraction())
+                .and("failed", failed == 0 ? "" : Figures.count(failed, "record"))
+                .and("outcomes", View.table(List.of("outcome", "articles"), outcomeRows))
+                .and("bars", reasonBars())
+                .and("sites", siteTable())
+                .and("lines", frequent)
+                .and("undercount", undercount == 0 ? "" : Figures.count(undercount))
+                .and(
+                        "groups",
+                        List.of(
+                                group("Articles that lost most", shortened),
+                                group("Longest articles removed entirely", emptied)));
+        return Html.page("Parasift: what was removed", "cleaning", view);
+    }
+
+    private static String tracked(Map<String, ?> counts, String name) {
+        String key = Html.cut(name, CHARS);
+        return counts.size() < TRACKED || counts.containsKey(key) ? key : OTHER;
+    }
+
+    /** Counts frequent lines with the Misra-Gries algorithm: when the table is full, every count drops by one. */
+    private void countLine(String line) {
+        lines.merge(line, 1L, Long::sum);
+        if (lines.size() > TRACKED) {
+            lines.replaceAll((text, count) -> count - 1);
+            lines.values().removeIf(count -> count == 0);
+            undercount++;
+        }
+    }
+
+    private static View excerpt(CleanedArticle article) {
+        Map<Integer, String> removed = new HashMap<>();
+        article.removed().forEach(span -> removed.put(span.verdict().paragraph().index(), span.reason()));
+        int count = article.verdicts().size();
+        List<View> shown = IntStream.range(0, count)
+                .filter(p -> count <= PARAGRAPHS || removed.containsKey(p))
+                .limit(PARAGRAPHS)
+                .mapToObj(p -> View.of("text", Html.cut(article.original().text(p), CHARS))
+                        .and("reason", Html.cut(removed.getOrDefault(p, ""), CHARS)))
+                .toList();
+        return View.of("paragraphs", shown)
+                .and("omitted", shown.size() == count ? "" : Figures.count(count - shown.size(), "other paragraph"));
+    }
+
+    private List<View> reasonBars() {
+        Map<String, Long> shown = new LinkedHashMap<>();
+        top(reasons, count -> count).forEach(reason -> shown.put(reason.getKey(), reason.getValue()));
+        shown.put(OTHER, totals.removed - shown.values().stream().reduce(0L, Long::sum));
+        return shown.entrySet().stream()
+                .filter(row -> row.getValue() > 0)
+                .map(row ->
+                        View.bar(row.getKey(), (double) row.getValue() / totals.removed, Figures.count(row.getValue())))
+                .toList();
+    }
+
+    private View siteTable() {
+        Map<String, Totals> rest = new HashMap<>(sites);
+        List<List<String>> rows = new ArrayList<>();
+        for (Map.Entry<String, Totals> site : top(sites, each -> each.removed)) {
+            rows.add(site.getValue().row(site.getKey()));
+            rest.remove(site.getKey());
+        }
+        if (!rest.isEmpty()) {
+            Totals others = new Totals();
+            rest.values().forEach(others::add);
+            rows.add(others.row(OTHER));
+        }
+        return View.table(List.of("site", "articles", "paragraphs removed", "text removed"), rows);
+    }
+
+    private static <V> List<Map.Entry<String, V>> top(Map<String, V> counts, ToLongFunction<V> size) {
+        Comparator<Map.Entry<String, V>> largest =
+                Comparator.comparingLong(entry -> -size.applyAsLong(entry.getValue()));
+        return counts.entrySet().stream()
+                .filter(entry -> !entry.getKey().equals(OTHER))
+                .sorted(largest.thenComparing(Map.Entry::getKey))
+                .limit(ROWS)
+                .toList();
+    }
+
+    private static View group(String heading, List<Excerpt> articles) {
+        return View.of("heading", heading)
+                .and("articles", articles.stream().map(Excerpt::view).toList());
+    }
+
+    private static String describe(Outcome outcome) {
+        return switch (outcome) {
+            case USUAL -> "at least half kept";
+            case MOSTLY_DROPPED -> "more than half removed";
+            case EMPTIED -> "removed entirely";
+            case KEPT_WHOLE -> "kept whole: too little would remain";
+            case UNKNOWN_LANGUAGE -> "kept: unsupported language";
+        };
+    }
+}
