@@ -68,7 +68,7 @@ class ReportTest {
         Run run = Run.in(root, "", "train", csv, "-o", root.resolve("t.psm"), "--report", file);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(Files.readString(file))
-                .contains("60 texts scored", "the right label")
+                .contains("60 texts scored", "has an accuracy of")
                 .doesNotContain("NaN");
     }
 }
