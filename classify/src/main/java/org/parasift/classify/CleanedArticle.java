@@ -28,7 +28,13 @@ public final class CleanedArticle {
         this.cuts = ParagraphCuts.spans(original, this::isRemoved);
     }
 
-    private boolean isRemoved(int paragraph) {
+    /**
+     * Returns whether a paragraph was removed.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return true if it is not part of {@link #text()}
+     */
+    public boolean isRemoved(int paragraph) {
         return verdicts.get(paragraph).decision() == Decision.DROP
                 && (outcome != Outcome.KEPT_WHOLE || !rules.get(paragraph).isEmpty());
     }

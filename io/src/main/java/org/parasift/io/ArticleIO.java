@@ -6,9 +6,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Consumer;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.Notices;
@@ -79,6 +86,61 @@ public final class ArticleIO {
                 List.of(name.equals(Documents.STANDARD_INPUT) ? "./" + name : name),
                 options,
                 InputStream.nullInputStream());
+    }
+
+    /**
+     * Cleans all records and writes them as {@code parasift clean} does.
+     *
+     * @param documents the records, which are consumed but not closed
+     * @param cleaner the cleaner
+     * @param format the output format
+     * @param out receives the output
+     * @param onFailure receives each record that could not be read
+     * @throws IOException if writing fails
+     */
+    public static void writeCleaned(
+            Documents documents,
+            ArticleCleaner cleaner,
+            OutputFormat format,
+            Appendable out,
+            Consumer<Document.Failed> onFailure)
+            throws IOException {
+        CleanedRecords records = new CleanedRecords(format, false);
+        JoinedTexts joined = new JoinedTexts(true, false);
+        while (documents.hasNext()) {
+            Document document = documents.next();
+            if (document instanceof Document.Text text) {
+                out.append(
+                        joined.next(records.of(text, cleaner.forSite(text::site).clean(text.article()), "")
+                                .text()));
+            } else if (document instanceof Document.Failed failure) {
+                onFailure.accept(failure);
+                out.append(records.of(failure).text());
+            }
+        }
+        out.append(records.end(documents.header(), documents.blank()).text());
+    }
+
+    /**
+     * Writes a prediction for every paragraph as {@code parasift classify} does.
+     *
+     * @param documents the records, which are consumed but not closed
+     * @param cleaner supplies the model and the phrase rules
+     * @param format the output format
+     * @param out receives the output, with an error entry for each record that could not be read
+     * @throws IOException if writing fails
+     */
+    public static void writePredictions(
+            Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
+        PredictionRecords records = new PredictionRecords(format, false, false, false);
+        out.append(records.header());
+        while (documents.hasNext()) {
+            Document document = documents.next();
+            out.append(
+                    document instanceof Document.Text text
+                            ? records.of(text, cleaner.forSite(text::site).clean(text.article()))
+                            : records.of((Document.Failed) document));
+        }
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -25,6 +26,7 @@ import org.parasift.io.internal.read.ReadProgress;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
+import org.parasift.train.io.TableRow;
 
 /**
  * The records of files, folders and standard input, in the order they were named; folders in the order of their files'
@@ -46,6 +48,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private @Nullable Document ahead;
     private String blank = "";
     private long replaced;
+    private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
 
     @FunctionalInterface
@@ -166,6 +169,7 @@ public final class Documents implements Iterator<Document>, Closeable {
             replaced += done.replaced();
             notices.addAll(done.notices);
             blank = done.blank();
+            header = done.header();
             done.close();
         }
     }
@@ -173,7 +177,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private DocumentReader openFile() throws IOException {
         InputStream raw = files.open(name);
         try {
-            return DocumentReaders.open(share.counted(raw), name, options, blank);
+            return DocumentReaders.open(share.counted(raw, name), name, options, blank);
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;
@@ -193,6 +197,16 @@ public final class Documents implements Iterator<Document>, Closeable {
     /** Blank lines of JSONL after the last record read, as they stand in the file. */
     public String blank() {
         return blank;
+    }
+
+    /** Returns the header of the last finished file if it is a table, even one without rows. */
+    public Optional<TableRow.Header> header() {
+        return header;
+    }
+
+    /** Sets an action that runs on the reading thread whenever a pipe has no input ready. Call this before reading. */
+    public void onIdle(Runnable action) {
+        share.onIdle(action);
     }
 
     /** How much of all files has been read, 0 to 1; negative if their size is not known. */

@@ -42,7 +42,8 @@ final class ClassifyCommand extends Verb {
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
-            description = "csv, jsonl, text, or labels: the label of a paragraph a line (default: csv).")
+            description =
+                    "csv, jsonl, text, or labels: one label per line (default: jsonl if -o ends in .jsonl, otherwise csv).")
     private PredictionFormat to = PredictionFormat.CSV;
 
     @Mixin
@@ -64,6 +65,7 @@ final class ClassifyCommand extends Verb {
     int run() throws IOException {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL));
+        input.emptyRows = to == PredictionFormat.JSONL;
         Model read = model.read(console);
         input.readFor(read);
         rules = phrases.rules();

@@ -17,12 +17,13 @@ import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
-import org.parasift.io.internal.write.RemovedRecord;
+import org.parasift.train.report.CleaningReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Option;
 
                 Examples:
                   parasift clean article.txt
+                  parasift clean articles.csv -o clean.csv --report removed.html
                   parasift clean articles/ --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
@@ -53,7 +55,7 @@ final class CleanCommand extends Verb {
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
-            description = "text or jsonl (default: text).")
+            description = "text, csv, tsv or jsonl (default: from the suffix of -o, otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
 
     @Mixin
@@ -83,6 +85,12 @@ final class CleanCommand extends Verb {
             description = "Keep an article whole if less than this share of its text would stay, as 0.3.")
     private @Nullable Double least;
 
+    @Mixin
+    private final ReportOption report = new ReportOption();
+
+    private record Cleaned(@Nullable CleanedArticle result, Supplier<Entry> entry) {}
+
+    private final CleaningReport summary = new CleaningReport();
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
 
     @Override
@@ -90,7 +98,8 @@ final class CleanCommand extends Verb {
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
         }
-        to = output.format(to, List.of(OutputFormat.JSONL));
+        to = output.format(to, List.of(OutputFormat.JSONL, OutputFormat.CSV, OutputFormat.TSV));
+        input.emptyRows = to != OutputFormat.TEXT;
         List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--report"));
         if (folder == null && !output.toFile()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
@@ -119,6 +128,9 @@ final class CleanCommand extends Verb {
         check(!output.resume() || elsewhere, "--resume needs -o FILE or --out-dir");
         check(!OutputOptions.isDash(removed) || elsewhere, "--removed - needs -o FILE or --out-dir");
         check(!OutputOptions.isDash(removed) || !output.resume(), "--resume cannot continue --removed -");
+        check(
+                !report.instead() || (elsewhere && !OutputOptions.isDash(removed)),
+                "--report - requires all other output to go to files");
         Model read = model.read(console);
         input.readFor(read);
         PhraseOptions.Phrases rules = phrases.rules();
@@ -143,6 +155,9 @@ final class CleanCommand extends Verb {
         }
         console.out().flush();
         outcomes.tell(console);
+        if (report.isWanted()) {
+            report.write(console, summary.html());
+        }
         return code;
     }
 
@@ -160,20 +175,31 @@ final class CleanCommand extends Verb {
         RecordOutput spans = spans(files);
         JoinedTexts joined =
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
+        CleanedRecords records = new CleanedRecords(to, removed != null);
         DocumentRun run = new DocumentRun(console, input, files, own == null);
-        int code = run.run(document -> clean(cleaner, document, ""), new DocumentRun.Sink<Entry>() {
+        int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
-            public void write(Document document, Entry cleaned) throws IOException {
-                out.write(spans == null && to == OutputFormat.TEXT ? joined.next(cleaned.text()) : cleaned.text());
-                if (spans != null) {
-                    spans.write(cleaned.log());
-                }
+            public void write(Document document, Cleaned cleaned) throws IOException {
+                Entry entry = cleaned.entry().get();
+                emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
+                addToReport(cleaner, document, cleaned.result());
             }
 
             @Override
-            public void end(String blank) throws IOException {
-                if (spans != null && to == OutputFormat.JSONL) {
-                    spans.write(RemovedRecord.blank(blank));
+            public void skip(Document document) {
+                records.begin(document);
+                addToReport(cleaner, document, null);
+            }
+
+            @Override
+            public void end(Documents documents) throws IOException {
+                emit(records.end(documents.header(), documents.blank()));
+            }
+
+            private void emit(Entry entry) throws IOException {
+                out.write(entry.text());
+                if (spans != null) {
+                    spans.write(entry.log());
                 }
             }
         });
@@ -188,11 +214,13 @@ final class CleanCommand extends Verb {
         DocumentRun run = new DocumentRun(console, input, files, OutputOptions.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
-                        ? new Entry("", "")
-                        : clean(cleaner, document, into.name(document)),
-                new DocumentRun.Sink<Entry>() {
+                        ? new Cleaned(null, () -> new Entry("", ""))
+                        : clean(cleaner, new CleanedRecords(to, removed != null), document, into.name(document)),
+                new DocumentRun.Sink<Cleaned>() {
                     @Override
-                    public void write(Document document, Entry cleaned) throws IOException {
+                    public void write(Document document, Cleaned done) throws IOException {
+                        Entry cleaned = done.entry().get();
+                        addToReport(cleaner, document, done.result());
                         String name = into.name(document);
                         if (document instanceof Document.Text && !into.take(name)) {
                             run.fail(name + ": two records have this name (expected ids that differ)");
@@ -214,20 +242,40 @@ final class CleanCommand extends Verb {
                     @Override
                     public void skip(Document document) {
                         into.take(into.name(document));
+                        addToReport(cleaner, document, null);
                     }
                 });
         run.sum();
         return code;
     }
 
-    private Entry clean(ArticleCleaner cleaner, Document document, String file) {
-        CleanedRecords records = new CleanedRecords(to, removed != null);
+    /** Runs on a worker thread and does everything that does not depend on the order of records. */
+    private Cleaned clean(ArticleCleaner cleaner, CleanedRecords records, Document document, String file) {
         if (!(document instanceof Document.Text text)) {
-            return records.of((Document.Failed) document);
+            return new Cleaned(null, () -> records.of((Document.Failed) document));
         }
         CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
         outcomes.count(result);
-        return records.of(text, result, file);
+        if (removed != null || report.isWanted()) {
+            result.removed(); // computes the reasons while this thread still holds the article's features
+        }
+        if (records.isSequential()) {
+            return new Cleaned(result, () -> records.of(text, result, file));
+        }
+        Entry entry = records.of(text, result, file);
+        return new Cleaned(result, () -> entry);
+    }
+
+    /** Adds a record to the report, classifying it again if an interrupted run wrote it. */
+    private void addToReport(ArticleCleaner cleaner, Document document, @Nullable CleanedArticle result) {
+        if (!(document instanceof Document.Text text)) {
+            summary.addFailure();
+        } else if (report.isWanted()) {
+            summary.add(
+                    text.id(),
+                    text.site(),
+                    result == null ? cleaner.forSite(text::site).clean(text.article()) : result);
+        }
     }
 
     /** Describes the file that writing a record to the output folder would destroy, if any. */

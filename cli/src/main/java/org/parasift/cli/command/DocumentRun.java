@@ -1,13 +1,8 @@
 package org.parasift.cli.command;
 
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.Console;
@@ -32,8 +27,8 @@ final class DocumentRun {
         /** An interrupted run has written this record. */
         default void skip(Document document) {}
 
-        /** All records are written; {@code blank} is what stands in the input after the last one. */
-        default void end(String blank) throws IOException {}
+        /** Called after the last record. */
+        default void end(Documents documents) throws IOException {}
     }
 
     private record Done<R>(Document document, R record) {}
@@ -58,19 +53,29 @@ final class DocumentRun {
     /** Runs to the end of the documents, but for those that an interrupted run has done, and returns the exit code. */
     <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
-                Documents documents = input.open(console)) {
+                Documents documents = input.open(console);
+                OrderedTasks<Done<R>> tasks = new OrderedTasks<>(
+                        input.threads() == 1 ? 0 : input.threads(),
+                        4 * input.threads(),
+                        done -> write(done, sink, documents))) {
+            documents.onIdle(() -> tasks.flush(() -> flush(console, files)));
             skip(documents, sink);
-            if (input.threads() == 1) {
-                while (documents.hasNext()) {
-                    write(done(documents.next(), work), sink, documents);
-                }
-            } else {
-                sideBySide(documents, work, sink);
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                tasks.submit(() -> done(document, work));
             }
-            sink.end(documents.blank());
+            tasks.finish();
+            sink.end(documents);
             console.tell(documents.notices(), documents.replaced());
         }
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    static void flush(Console console, @Nullable OutputFiles files) throws IOException {
+        console.out().flush();
+        if (files != null) {
+            files.flush();
+        }
     }
 
     /** Has the number of records, their layout and the speed told at the end, if there were several. */
@@ -104,24 +109,6 @@ final class DocumentRun {
         }
     }
 
-    /** At most four records a thread are in memory. */
-    private <R> void sideBySide(Documents documents, Function<Document, R> work, Sink<R> sink) throws IOException {
-        ExecutorService workers = Executors.newFixedThreadPool(input.threads());
-        try {
-            ArrayDeque<Future<Done<R>>> underWay = new ArrayDeque<>();
-            while (documents.hasNext() || !underWay.isEmpty()) {
-                if (documents.hasNext() && underWay.size() < 4 * input.threads()) {
-                    Document document = documents.next();
-                    underWay.add(workers.submit(() -> done(document, work)));
-                } else {
-                    write(finished(underWay.remove()), sink, documents);
-                }
-            }
-        } finally {
-            workers.shutdownNow();
-        }
-    }
-
     /** A record that the work refuses, or for which the memory does not suffice, is a failed one. */
     private static <R> Done<R> done(Document document, Function<Document, R> work) {
         try {
@@ -142,24 +129,6 @@ final class DocumentRun {
     private static <R> Done<R> failed(Document document, String reason, Function<Document, R> work) {
         Document failure = new Document.Failed(document.id(), reason);
         return new Done<>(failure, work.apply(failure));
-    }
-
-    /** What a worker has made, or why it has not. */
-    static <T> T finished(Future<T> future) throws IOException {
-        try {
-            return future.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException fault) {
-                throw fault;
-            }
-            if (e.getCause() instanceof Error fault) {
-                throw fault;
-            }
-            throw new IOException(String.valueOf(e.getMessage()), e);
-        }
     }
 
     private <R> void write(Done<R> done, Sink<R> sink, Documents documents) throws IOException {

@@ -38,12 +38,14 @@ final class InPlaceCleaning {
                     return Optional.of("it holds several records");
                 }
             }
-            return documents.notices().skipped().keySet().stream().findFirst().map("a record would be lost: "::concat);
+            return Optional.empty();
         }
     }
 
     private static boolean isOwnFormat(Document.Origin origin, OutputFormat to) {
         return switch (to) {
+            case CSV -> origin.format() == Format.CSV;
+            case TSV -> origin.format() == Format.TSV;
             case TEXT -> origin.format() == Format.TEXT || origin.format() == Format.LINES;
             // Objects inside an array or a wrapper are preceded by more than whitespace.
             case JSONL ->

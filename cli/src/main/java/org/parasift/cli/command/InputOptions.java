@@ -33,9 +33,12 @@ final class InputOptions extends ArticleOptions {
             description = "Refuse gzip that unpacks to more than N times its size (default: 200).")
     private int largestRatio = ReadOptions.DEFAULT.largestRatio();
 
+    /** Whether the output format can pass a row without text through. */
+    boolean emptyRows;
+
     @Override
     public ReadOptions readOptions() {
-        return super.readOptions().withLargestRatio(Math.max(1, largestRatio));
+        return super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
     }
 
     /** At least one. */

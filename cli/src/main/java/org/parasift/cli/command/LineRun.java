@@ -3,12 +3,9 @@ package org.parasift.cli.command;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
@@ -36,6 +33,10 @@ final class LineRun {
     private final InputOptions input;
     private final List<byte[]> labels;
     private final ThreadLocal<Session> sessions;
+    private final Notices notices = new Notices();
+    private long records;
+    private long failed;
+    private long replaced;
 
     /** What came of a batch. */
     private static final class Labelled {
@@ -62,48 +63,27 @@ final class LineRun {
     /** Labels all lines and returns the exit code. */
     int run(RecordOutput out, @Nullable OutputFiles files) throws IOException {
         long skip = files == null ? 0 : files.records();
-        long records = 0;
-        long failed = files == null ? 0 : files.failed();
+        failed = files == null ? 0 : files.failed();
+        records = skip;
+        console.counts().add(skip);
         console.counts().failedBefore(failed);
-        long replaced = 0;
-        Notices notices = new Notices();
-        ExecutorService workers = Executors.newFixedThreadPool(input.threads());
         try (ProgressBar progress = new ProgressBar(console, files == null);
-                LineBatches batches = input.openLines(console)) {
-            ArrayDeque<Future<Labelled>> underWay = new ArrayDeque<>();
-            LineBatches.@Nullable Batch batch = batches.next();
-            while (batch != null || !underWay.isEmpty()) {
-                if (batch != null && underWay.size() < 2 * input.threads()) {
-                    LineBatches.Batch next = batch;
-                    underWay.add(workers.submit(() -> label(next)));
-                    batch = batches.next();
-                    continue;
-                }
-                Labelled done = DocumentRun.finished(underWay.remove());
-                records += done.records;
-                console.counts().add(done.records);
-                if (records <= skip) {
-                    continue; // an interrupted run has written it
-                }
-                if (input.strict() && !done.failures.isEmpty()) {
-                    throw new IOException(done.failures.get(0));
-                }
-                done.failures.forEach(console.counts()::fail);
-                done.failures.forEach(console::complain);
-                failed += done.failures.size();
-                replaced += done.replaced;
-                notices.addAll(done.notices);
-                out.write(done.lines.toByteArray());
-                if (files != null) {
-                    files.done(records, failed);
-                }
+                LineBatches batches = input.openLines(console);
+                OrderedTasks<Labelled> tasks =
+                        new OrderedTasks<>(input.threads(), 2 * input.threads(), done -> write(done, out, files))) {
+            batches.onIdle(() -> tasks.flush(() -> DocumentRun.flush(console, files)));
+            long left = skip;
+            for (LineBatches.Batch batch = batches.next(); batch != null; batch = batches.next()) {
+                // Batch boundaries depend on how the input arrives, so a resumed run skips by line.
+                LineBatches.Batch next = batch;
+                long written = left;
+                left = left == 0 ? 0 : Math.max(0, left - size(batch));
+                tasks.submit(() -> label(next, written));
                 if (progress.isDue()) {
-                    String shown = console.counts() + ", " + progress.rate(records - skip);
-                    progress.show(batches.share(), () -> shown);
+                    progress.show(batches.share(), () -> console.counts() + ", " + progress.rate(records - skip));
                 }
             }
-        } finally {
-            workers.shutdownNow();
+            tasks.finish();
         }
         out.flush();
         console.tell(notices, replaced);
@@ -113,12 +93,40 @@ final class LineRun {
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }
 
-    private Labelled label(LineBatches.Batch batch) {
+    private static long size(LineBatches.Batch batch) {
+        byte[] bytes = batch.bytes();
+        return 1
+                + IntStream.range(0, bytes.length - 1)
+                        .filter(i -> bytes[i] == '\n')
+                        .count();
+    }
+
+    private void write(Labelled done, RecordOutput out, @Nullable OutputFiles files) throws IOException {
+        records += done.records;
+        console.counts().add(done.records);
+        if (input.strict() && !done.failures.isEmpty()) {
+            throw new IOException(done.failures.get(0));
+        }
+        done.failures.forEach(console.counts()::fail);
+        done.failures.forEach(console::complain);
+        failed += done.failures.size();
+        replaced += done.replaced;
+        notices.addAll(done.notices);
+        out.write(done.lines.toByteArray());
+        if (files != null) {
+            files.done(records, failed);
+        }
+    }
+
+    private Labelled label(LineBatches.Batch batch, long skip) {
         Labelled done = new Labelled(batch.bytes().length);
         Session session = sessions.get();
         TextDecoder decoder = new TextDecoder(input.encoding().isEmpty(), input.lenient());
         LineCursor cursor = new LineCursor(batch, decoder, done.notices);
         while (cursor.advance()) {
+            if (cursor.line() - batch.line() < skip) {
+                continue;
+            }
             done.records++;
             try {
                 session.open(cursor.text());
@@ -128,7 +136,7 @@ final class LineRun {
             }
         }
         done.replaced = decoder.replaced();
-        batch.failure().ifPresent(reason -> {
+        batch.failure().filter(reason -> skip == 0).ifPresent(reason -> {
             done.records++;
             fail(done, reason);
         });

@@ -18,8 +18,8 @@ final class ReportOption {
             names = "--report",
             converter = OptionValues.ReportPath.class,
             paramLabel = "FILE.html",
-            description = "Write a page about it: one file, readable anywhere, with the texts of the data in it; - for"
-                    + " standard output, the scores go to standard error then.")
+            description =
+                    "Write a self-contained HTML report, which quotes the input text. With -, it goes to standard output and any scores go to standard error.")
     private @Nullable Path file;
 
     boolean isWanted() {
@@ -33,11 +33,15 @@ final class ReportOption {
 
     /** Writes the page and says so. */
     void write(Console console, Report report) throws IOException {
+        write(console, report.html());
+    }
+
+    void write(Console console, String html) throws IOException {
         if (instead()) {
-            console.out().write(report.html());
+            console.out().write(html);
             console.out().flush();
         } else if (file != null) {
-            AtomicFile.write(file, report.html());
+            AtomicFile.write(file, html);
             console.say("report    " + file);
         }
     }

@@ -78,7 +78,7 @@ class SingleOutputOption {
         OptionSpec form = verb.findOption("--to");
         Object value = form == null ? "" : form.getValue();
         String to = value.toString().toLowerCase(Locale.ROOT);
-        return verb.name() + "." + (to.equals("csv") || to.equals("jsonl") ? to : "txt");
+        return verb.name() + "." + (List.of("csv", "tsv", "jsonl").contains(to) ? to : "txt");
     }
 
     /** Makes the folder if one was named instead of a file. */

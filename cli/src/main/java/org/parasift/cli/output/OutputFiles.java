@@ -123,7 +123,8 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
-    private void flush() throws IOException {
+    /** Flushes all files, which matters if one is a pipe. */
+    public synchronized void flush() throws IOException {
         for (RecordOutput output : outputs) {
             output.flush();
         }

@@ -8,6 +8,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.Site;
+import org.parasift.train.io.TableRow;
 
 /** One record of input: an article, or the reason why there is none. */
 public sealed interface Document {
@@ -39,6 +40,11 @@ public sealed interface Document {
                             member.getValue().isTextual() || member.getValue().isNumber())
                     .forEach(member ->
                             members.put(member.getKey(), member.getValue().asText())));
+            origin.rows().stream().findFirst().ifPresent(row -> {
+                for (int i = 0; i < row.header().names().size(); i++) {
+                    members.putIfAbsent(row.header().names().get(i), row.cell(i));
+                }
+            });
             return Site.of(members, id, origin.folder());
         }
 
@@ -57,8 +63,17 @@ public sealed interface Document {
      * @param id names it as well as can be
      * @param reason with the file's name and the line or byte
      * @param source the bytes it consists of, in Base64, if they are one line of many; else empty
+     * @param rows the table rows it consists of, if they could be split
      */
-    record Failed(String id, String reason, String source) implements Document {
+    record Failed(String id, String reason, String source, List<TableRow> rows) implements Document {
+        public Failed {
+            rows = List.copyOf(rows);
+        }
+
+        public Failed(String id, String reason, String source) {
+            this(id, reason, source, List.of());
+        }
+
         public Failed(String id, String reason) {
             this(id, reason, "");
         }
@@ -73,6 +88,8 @@ public sealed interface Document {
      * @param byteOrderMark whether the text begins with one; it is not part of the article
      * @param encoding the character set that gives the file's bytes again, if it is not UTF-8; else empty
      * @param json the line it stands in, if it is a line of JSON
+     * @param rows the table rows it consists of, in file order
+     * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
      */
     record Origin(
             String file,
@@ -80,10 +97,33 @@ public sealed interface Document {
             Format format,
             boolean byteOrderMark,
             String encoding,
-            Optional<JsonObject> json) {
+            Optional<JsonObject> json,
+            List<TableRow> rows,
+            List<Integer> paragraphs) {
+        public Origin {
+            rows = List.copyOf(rows);
+            paragraphs = List.copyOf(paragraphs);
+        }
+
+        /** Creates the origin of an article that is not from a table. */
+        public Origin(
+                String file,
+                String folder,
+                Format format,
+                boolean byteOrderMark,
+                String encoding,
+                Optional<JsonObject> json) {
+            this(file, folder, format, byteOrderMark, encoding, json, List.of(), List.of());
+        }
+
+        /** Returns a copy with the given table rows. */
+        public Origin withRows(List<TableRow> newRows, List<Integer> indices) {
+            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices);
+        }
+
         /** The same, found in a folder. */
         public Origin in(String where) {
-            return new Origin(file, where, format, byteOrderMark, encoding, json);
+            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs);
         }
     }
 }

@@ -7,7 +7,11 @@ public enum OutputFormat {
     /** The cleaned text only. */
     TEXT,
     /** One line per record: its input fields, with the text cleaned. */
-    JSONL;
+    JSONL,
+    /** The input table with its own separator, and the text cleaned. */
+    CSV,
+    /** The input table separated by tabs, with the text cleaned. */
+    TSV;
 
     /** Returns the file name suffix, including the dot. */
     public String suffix() {

@@ -44,6 +44,7 @@ public final class ReadOptions implements Serializable {
         private boolean wholeRecords;
         private @Nullable String encoding;
         private boolean columns;
+        private boolean emptyRows;
         private long firstLine = 1;
 
         Values copy() {
@@ -197,6 +198,16 @@ public final class ReadOptions implements Serializable {
     /** Returns a copy with the given {@link #firstLine()}. */
     public ReadOptions withFirstLine(long firstLine) {
         return with(copy -> copy.firstLine = firstLine);
+    }
+
+    /** Returns whether a table row without text is an article without paragraphs, rather than a failed record. */
+    public boolean emptyRows() {
+        return values.emptyRows;
+    }
+
+    /** Returns a copy with the given {@link #emptyRows()}. */
+    public ReadOptions withEmptyRows(boolean emptyRows) {
+        return with(copy -> copy.emptyRows = emptyRows);
     }
 
     /** Returns options that keep all columns and read JSONL from the given line, or a whole file if it is 0. */

@@ -13,6 +13,7 @@ final class ArticleFields {
     private final RecordOptions options;
     private final Notices notices;
     private boolean known;
+    private boolean wholeTexts;
     private boolean inArticles;
 
     /** What names the article of texts that may have been meant as paragraphs. */
@@ -23,6 +24,28 @@ final class ArticleFields {
     ArticleFields(RecordOptions options, Notices notices) {
         this.options = options;
         this.notices = notices;
+    }
+
+    /** Returns whether the supposed paragraph number may as well be a rank or row number, as {@code position} often is. */
+    boolean isAmbiguous(Map<Field, String> names) {
+        FieldNames fields = options.fields();
+        return names.containsKey(Field.ARTICLE)
+                && !fields.isNamed(Field.ARTICLE)
+                && !fields.isNamed(Field.PARAGRAPH)
+                && FieldNames.plain(names.getOrDefault(Field.PARAGRAPH, ""))
+                        .matches("position|pos|order|seq|sequence|index|idx|line.*");
+    }
+
+    /** Treats records as whole texts if their article names rarely repeat or most of them have several lines. */
+    void sample(List<DataRecord> records) {
+        long distinct = records.stream()
+                .map(record -> record.text(Field.ARTICLE))
+                .distinct()
+                .count();
+        long multiLine = records.stream()
+                .filter(record -> record.text(Field.TEXT).strip().contains("\n"))
+                .count();
+        wholeTexts = distinct > 0.8 * records.size() || 2 * multiLine > records.size();
     }
 
     /** Looks at a record; the first one decides. The names are those that the file has for its fields. */
@@ -54,7 +77,7 @@ final class ArticleFields {
         known = true;
         boolean numbered =
                 !paragraph.isEmpty() && (asked || ArticleRows.number(values.getOrDefault(Field.PARAGRAPH, "")) >= 0);
-        inArticles = names.containsKey(Field.ARTICLE) && (inOrder || numbered);
+        inArticles = !wholeTexts && names.containsKey(Field.ARTICLE) && (inOrder || numbered);
         if (!inArticles && !fields.isAbsent(Field.ARTICLE)) {
             key = names.containsKey(Field.ID) ? Field.ID : names.containsKey(Field.ARTICLE) ? Field.ARTICLE : null;
         }

@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one file, one after the other. Owned by one thread. */
@@ -23,6 +24,16 @@ public abstract class DataReader implements Closeable {
 
     /** The next record; null at the end. {@link MalformedDataException} if nothing can be read from here on. */
     public abstract @Nullable DataRecord next() throws IOException;
+
+    /** Returns all columns of the last record, if it is a row of a table. */
+    public Optional<TableRow> row() {
+        return Optional.empty();
+    }
+
+    /** Returns the header, if the file is a table. */
+    public Optional<TableRow.Header> header() {
+        return Optional.empty();
+    }
 
     /** How many malformed sequences have been replaced. */
     public long replaced() {

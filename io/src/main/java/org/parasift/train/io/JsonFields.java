@@ -259,6 +259,10 @@ final class JsonFields {
         return place.contains(name) && place.stream().allMatch(object::has);
     }
 
+    static JsonParser parser(String json) throws IOException {
+        return JSON.getFactory().createParser(json);
+    }
+
     static JsonNode tree(String object) {
         try {
             return JSON.readTree(object);

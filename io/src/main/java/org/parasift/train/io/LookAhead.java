@@ -4,6 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,11 +18,16 @@ public final class LookAhead extends FilterInputStream {
 
     /** Looks at the first bytes, at most so many; it waits for all of them, or is content with one. */
     public LookAhead(InputStream in, int most, boolean wait) {
+        this(in, most, bytes -> !wait);
+    }
+
+    /** Reads at most the given number of bytes, and stops waiting for more once they are {@code enough}. */
+    public LookAhead(InputStream in, int most, Predicate<byte[]> enough) {
         super(in);
         this.head = new byte[most];
         try {
             int read = 0;
-            while (read >= 0 && held < most && (wait || held == 0)) {
+            while (read >= 0 && held < most && (held == 0 || !enough.test(head()))) {
                 read = in.read(head, held, most - held);
                 held += Math.max(0, read);
             }

@@ -2,10 +2,15 @@ package org.parasift.train.io;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.RowSplitter.Quotes;
 
@@ -20,6 +25,9 @@ public final class TableReader extends DataReader {
 
     private static final int QUOTES_AND_SEPARATOR = 4;
 
+    private static final int SAMPLE_ROWS = 1000;
+    private static final int SAMPLE_BYTES = 1 << 20;
+
     private final TableHeader header;
     private final RowSplitter row;
     private final int longestHeader;
@@ -30,6 +38,16 @@ public final class TableReader extends DataReader {
     private final int named;
     private int width;
     private int shift;
+
+    /** The bytes since the last record, as ISO 8859-1. */
+    private final StringBuilder skipped = new StringBuilder();
+
+    private TableRow.Header layout;
+    private Optional<TableRow> lastRow = Optional.empty();
+    private final Deque<Buffered> ahead = new ArrayDeque<>();
+    private @Nullable Exception failureAhead;
+
+    private record Buffered(DataRecord record, Optional<TableRow> row) {}
 
     /** Reads as far as the header; {@link MalformedDataException} if there is none that names a text. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
@@ -43,6 +61,8 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = named(header.names());
+        skipped.append(window.byteOrderMark().isEmpty() ? "" : "\u00EF\u00BB\u00BF")
+                .append(raw(0, window.start()));
         if (header.separator() == '\t') {
             row.commasQuoted(header.quotesCommas(window));
         }
@@ -52,6 +72,12 @@ public final class TableReader extends DataReader {
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
         this.columns = options.fields().find(header.names());
+        this.layout = new TableRow.Header(
+                header.names(),
+                columns.getOrDefault(Field.TEXT, 0),
+                header.separator() == 0 ? ',' : header.separator(),
+                skipped.toString().endsWith("\r\n") ? "\r\n" : "\n",
+                window.byteOrderMark());
         columns.forEach((field, column) -> names.put(field, header.names().get(column)));
         names.forEach((field, name) -> {
             if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH) {
@@ -76,6 +102,59 @@ public final class TableReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
+        if (number == 0 && articles.isAmbiguous(names)) {
+            sample();
+        }
+        Buffered buffered = ahead.poll();
+        if (buffered == null && failureAhead instanceof IOException failure) {
+            throw failure;
+        }
+        if (buffered == null && failureAhead instanceof MalformedDataException failure) {
+            throw failure;
+        }
+        DataRecord record = buffered == null ? read() : buffered.record();
+        lastRow = buffered == null ? lastRow : buffered.row();
+        if (record != null) {
+            articles.see(names, record.values(), record.line());
+        }
+        return record;
+    }
+
+    /** Reads ahead to find out whether rows are paragraphs. A failure is thrown when the caller reaches it. */
+    private void sample() {
+        try {
+            for (DataRecord record = read(); record != null; record = read()) {
+                ahead.add(new Buffered(record, lastRow));
+                if (ahead.size() == SAMPLE_ROWS || window.offset(window.start()) > SAMPLE_BYTES) {
+                    break;
+                }
+            }
+        } catch (IOException | MalformedDataException e) {
+            failureAhead = e;
+        }
+        articles.sample(ahead.stream().map(Buffered::record).toList());
+    }
+
+    @Override
+    public Optional<TableRow> row() {
+        return lastRow;
+    }
+
+    @Override
+    public Optional<TableRow.Header> header() {
+        return Optional.of(layout);
+    }
+
+    @Override
+    public String rest() {
+        return new String(skipped.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+    }
+
+    private String raw(int from, int to) {
+        return new String(window.bytes(), from, to - from, StandardCharsets.ISO_8859_1);
+    }
+
+    private @Nullable DataRecord read() throws IOException {
         while (true) {
             if (!split()) {
                 return window.size() == 0 ? null : tooLarge();
@@ -93,6 +172,9 @@ public final class TableReader extends DataReader {
             } else if (!isEmpty()) {
                 String wrong = wrongCount();
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
+            }
+            if (skipped.length() <= options.largest()) {
+                skipped.append(raw(window.start(), row.next()));
             }
             window.pass(row.next());
         }
@@ -202,6 +284,12 @@ public final class TableReader extends DataReader {
         if (number == 0 && count == width + 1 && isRowName()) {
             shift = 1; // R names its rows, but not the column with their names
             width++;
+            layout = new TableRow.Header(
+                    Stream.concat(Stream.of(""), layout.names().stream()).toList(),
+                    layout.text() + 1,
+                    layout.separator(),
+                    layout.lineEnd(),
+                    layout.byteOrderMark());
         }
         return count == width ? "" : count + " columns (expected " + width + ", as in the header)";
     }
@@ -232,11 +320,26 @@ public final class TableReader extends DataReader {
                 }
             }
         }
-        articles.see(names, values, begin);
+        boolean keep = !options.fields().isWanted(Field.LABEL) && row.end() - window.start() <= options.largest();
+        lastRow = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
+        skipped.setLength(0);
         Optional<JsonObject> object =
                 options.columns() && wrong.isEmpty() ? Optional.of(object(values, begin)) : Optional.empty();
         window.pass(row.next());
         return new DataRecord(begin, number, values, wrong, object, "");
+    }
+
+    /** Malformed bytes in a column that is only passed through do not fail the record. */
+    private TableRow allColumns(long begin, boolean valid) {
+        TextDecoder tolerant = new TextDecoder(options.encoding().isEmpty(), true);
+        List<String> cells = new ArrayList<>();
+        for (int i = 0; i < (valid ? width : row.count()); i++) {
+            cells.add(i < row.count() ? row.value(window.bytes(), i, tolerant, 0) : "");
+        }
+        if (valid && !options.lenient() && tolerant.replaced() > 0) {
+            notices.add("malformed bytes outside the text column, replaced with U+FFFD", options.name() + ":" + begin);
+        }
+        return new TableRow(layout, cells, List.of(), skipped + raw(window.start(), row.next()));
     }
 
     /** All columns of a row that have a name. */
@@ -277,6 +380,7 @@ public final class TableReader extends DataReader {
         int next = rest.find(window.bytes(), window.start(), window.end());
         line += TextDecoder.lines(window.bytes(), window.start(), window.end());
         DataRecord cut = record(begin, RecordOptions.tooLarge(options.largest()), whole);
+        lastRow = Optional.empty();
         window.pass(window.end());
         while (next < 0 && window.fill()) {
             next = rest.find(window.bytes(), window.start(), window.end());

@@ -14,6 +14,7 @@ import org.parasift.io.internal.markup.MarkupSource;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TableRow;
 import org.parasift.train.io.TextDecoder;
 
 /** The records of one file. A failure that the file survives is a record; one that ends it is thrown. */
@@ -84,6 +85,11 @@ public abstract class DocumentReader implements Closeable {
     /** How many malformed sequences have been replaced. */
     public long replaced() {
         return replaced + decoder.replaced();
+    }
+
+    /** Returns the header, if the file is a table. */
+    public Optional<TableRow.Header> header() {
+        return Optional.empty();
     }
 
     /** At the end: blank lines after the last record, as they stand in the file. */

@@ -23,7 +23,7 @@ public final class DocumentReaders {
         LookAhead in = new LookAhead(
                 Decompression.open(raw, name, options.largestRatio()),
                 FormatDetector.HEAD,
-                options.format().isEmpty());
+                head -> options.format().isPresent() || FormatDetector.isDecided(head, options));
         Format format = FormatDetector.detect(in.head(), name, options);
         String shown = InputFiles.shown(name);
         return switch (format) {

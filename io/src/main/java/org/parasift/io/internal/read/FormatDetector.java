@@ -80,6 +80,13 @@ final class FormatDetector {
         return likely == Format.JSONL && !json ? knownTable(start, options).orElse(likely) : likely;
     }
 
+    /** Returns whether these complete lines identify JSON or a table, so that a pipe need not deliver more. */
+    static boolean isDecided(byte[] head, ReadOptions options) {
+        return head[head.length - 1] == '\n'
+                && (DataReaders.beginsJson(start(head))
+                        || knownHeader(start(head), options, false).isPresent());
+    }
+
     /** The first characters, as far as the search for ASCII needs them. */
     private static String start(byte[] head) {
         boolean little = EncodedInput.begins(head, 0xFF, 0xFE) || (head.length > 1 && head[0] != 0 && head[1] == 0);

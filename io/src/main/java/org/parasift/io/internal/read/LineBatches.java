@@ -84,6 +84,11 @@ public final class LineBatches implements Closeable {
         return new Batch(InputFiles.shown(name), number, new byte[0], Optional.of(reason), options.largestRecord());
     }
 
+    /** Sets an action that runs on the reading thread whenever a pipe has no input ready. Call this before reading. */
+    public void onIdle(Runnable action) {
+        share.onIdle(action);
+    }
+
     /** How much of all files has been read, 0 to 1; negative if their size is not known. */
     public double share() {
         return share.share();
@@ -93,8 +98,7 @@ public final class LineBatches implements Closeable {
     private @Nullable Batch read() throws IOException {
         InputStream open = in == null ? openNext() : in;
         while (true) {
-            held += open.readNBytes(buffer, held, buffer.length - held);
-            boolean ended = held < buffer.length;
+            boolean ended = fill(open);
             int end = ended ? held : afterLastLine();
             if (end > 0) {
                 Batch batch = new Batch(
@@ -122,6 +126,25 @@ public final class LineBatches implements Closeable {
         }
     }
 
+    /** Reads until the buffer is full, or holds a line and no more input is ready. Returns true at the end of the file. */
+    private boolean fill(InputStream open) throws IOException {
+        int scanned = 0;
+        while (held < buffer.length) {
+            while (scanned < held && buffer[scanned] != '\n') {
+                scanned++;
+            }
+            if (scanned < held && open.available() == 0) {
+                break;
+            }
+            int read = open.read(buffer, held, buffer.length - held);
+            if (read < 0) {
+                return true;
+            }
+            held += read;
+        }
+        return false;
+    }
+
     /** Passes over a line that is too large, of which the buffer is full; what follows it is kept. */
     private Batch withoutLine(InputStream open) throws IOException {
         line++;
@@ -144,7 +167,7 @@ public final class LineBatches implements Closeable {
         name = names.remove();
         line = 0;
         InputStream raw = InputFiles.open(name, standardInput);
-        return begin(Decompression.open(share.counted(raw), name, options.largestRatio()));
+        return begin(Decompression.open(share.counted(raw, name), name, options.largestRatio()));
     }
 
     private InputStream begin(InputStream open) throws IOException {

@@ -1,5 +1,7 @@
 package org.parasift.io.internal.read;
 
+import java.io.File;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,8 +13,10 @@ import org.parasift.train.io.CountedInput;
 public final class ReadProgress {
     private final List<String> names;
     private long before;
+    private boolean watched;
     private CountedInput now = new CountedInput(InputStream.nullInputStream());
     private long all;
+    private Runnable idle = () -> {};
 
     /** Of files and {@value InputFiles#STANDARD_INPUT}; looks at none of them yet. */
     public ReadProgress(List<String> names) {
@@ -20,10 +24,25 @@ public final class ReadProgress {
     }
 
     /** The bytes of one of the files as they are on disk, counted when they are read. */
-    public InputStream counted(InputStream raw) {
+    public InputStream counted(InputStream raw, String name) {
+        boolean mayBlock = watched && (name.equals(InputFiles.STANDARD_INPUT) || !new File(name).isFile());
         before += now.count();
-        now = new CountedInput(raw);
+        now = new CountedInput(new FilterInputStream(raw) {
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                if (mayBlock && in.available() == 0) {
+                    idle.run();
+                }
+                return in.read(into, from, length);
+            }
+        });
         return now;
+    }
+
+    /** Sets the action to run before a read that may block. */
+    public void onIdle(Runnable action) {
+        idle = action;
+        watched = true;
     }
 
     /** 0 to 1; negative if the size of a file is not known. */

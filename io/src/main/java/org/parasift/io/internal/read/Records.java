@@ -2,9 +2,16 @@ package org.parasift.io.internal.read;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -18,6 +25,7 @@ import org.parasift.train.io.DataRecord;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.TableRow;
 
 /**
  * The records of a table or of JSON as documents. In a table with the columns of article and paragraph, the rows that name an
@@ -32,6 +40,15 @@ final class Records extends DocumentReader {
     private final Format format;
     private boolean ended;
 
+    /** The table rows of each unfinished article, by line. */
+    private final Map<String, Map<Long, TableRow>> heldRows = new HashMap<>();
+
+    /** The bytes of those rows. They are handed out in file order, so that interleaved articles can be restored. */
+    private final Deque<String> heldSources = new ArrayDeque<>();
+
+    private long heldBytes;
+    private String lastArticle = "";
+
     /** The records that a reader gives: JSON, or a table of this format. */
     Records(DataReader reader, String name, Format format, ReadOptions options) {
         super(reader, name, options, reader.notices());
@@ -43,12 +60,13 @@ final class Records extends DocumentReader {
 
     @Override
     public @Nullable Document next() throws IOException {
-        while (!ended && !articles.isFull()) {
+        while (!ended && !articles.isFull() && heldBytes <= 2 * HELD + options.largestRecord()) {
             DataRecord record = reader.next();
             if (record == null) {
                 ended = true;
             } else if (reader.inArticles()) {
                 articles.add(record);
+                hold(record);
             } else {
                 return text(record);
             }
@@ -57,20 +75,37 @@ final class Records extends DocumentReader {
         return rows == null ? null : article(rows);
     }
 
+    private void hold(DataRecord record) {
+        lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
+        reader.row().filter(row -> !row.source().isEmpty()).ifPresent(row -> {
+            heldRows.computeIfAbsent(lastArticle, key -> new LinkedHashMap<>()).put(record.line(), row);
+            heldSources.add(row.source());
+            heldBytes += row.source().length();
+        });
+    }
+
     private Document text(DataRecord record) {
+        List<TableRow> rows = reader.row().stream().toList();
         String id = record.value(Field.ID).orElse(InputFiles.id(name) + ":" + record.number());
         String where = where(record.line());
         if (!record.wrong().isEmpty()) {
-            return new Document.Failed(id, where + ": " + record.wrong(), record.source());
+            return new Document.Failed(id, where + ": " + record.wrong(), record.source(), rows);
         }
-        Document.Origin origin = new Document.Origin(name, "", format, false, "", record.json());
+        Document.Origin origin =
+                new Document.Origin(name, "", format, false, "", record.json()).withRows(rows, List.of());
         String text = record.text(Field.TEXT);
+        if (options.emptyRows()
+                && !rows.isEmpty()
+                && ParagraphSplitter.trim(text).isEmpty()) {
+            return new Document.Text(id, ParagraphSplitter.split(id, text), origin);
+        }
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
             notices.add("several lines judged as one text, as the model was trained", where);
         }
         Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, origin);
-        return document instanceof Document.Failed failure && record.json().isPresent()
-                ? new Document.Failed(id, failure.reason(), source(record.json().get()))
+        return document instanceof Document.Failed failure
+                ? new Document.Failed(
+                        id, failure.reason(), record.json().map(Records::source).orElse(""), rows)
                 : document;
     }
 
@@ -80,6 +115,13 @@ final class Records extends DocumentReader {
 
     private Document article(ArticleRows.Rows rows) {
         String id = rows.article().isEmpty() ? InputFiles.id(name) + ":" + rows.line() : rows.article();
+        Map<Long, TableRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), Map.of());
+        List<TableRow> table = new ArrayList<>();
+        for (TableRow row : own.values()) {
+            heldBytes -= row.source().length();
+            table.add(new TableRow(row.header(), row.cells(), row.literals(), heldSources.remove()));
+        }
+        Map<Long, Integer> indices = new HashMap<>();
         List<String> paragraphs = new ArrayList<>();
         try {
             for (DataRecord row : rows.records()) {
@@ -87,6 +129,7 @@ final class Records extends DocumentReader {
                 if (text.isEmpty()) {
                     notices.skip("a paragraph without text", "", where(row.line()));
                 } else {
+                    indices.put(row.line(), paragraphs.size());
                     paragraphs.add(text);
                 }
             }
@@ -94,11 +137,23 @@ final class Records extends DocumentReader {
             return new Document.Failed(
                     id,
                     String.valueOf(
-                            InvalidInputException.in(InputFiles.shown(name), e).getMessage()));
+                            InvalidInputException.in(InputFiles.shown(name), e).getMessage()),
+                    "",
+                    table);
         }
-        return paragraphs.isEmpty()
-                ? new Document.Failed(id, where(rows.line()) + ": no paragraph (expected a text that is not blank)")
-                : new Document.Text(id, Article.of(id, paragraphs), origin(format));
+        List<Integer> order = own.keySet().stream()
+                .map(line -> indices.getOrDefault(line, -1))
+                .toList();
+        return paragraphs.isEmpty() && !options.emptyRows()
+                ? new Document.Failed(
+                        id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
+                : new Document.Text(
+                        id, Article.of(id, paragraphs), origin(format).withRows(table, order));
+    }
+
+    @Override
+    public Optional<TableRow.Header> header() {
+        return reader.header();
     }
 
     private String where(long line) {

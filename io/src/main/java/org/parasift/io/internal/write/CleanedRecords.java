@@ -1,24 +1,45 @@
 package org.parasift.io.internal.write;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.train.io.JsonWriter;
+import org.parasift.train.io.TableRow;
 
-/**
- * Formats cleaned records and their lines in the log of removed text. Immutable.
- *
- * @param format the output format
- * @param logged whether to produce log lines
- */
-public record CleanedRecords(OutputFormat format, boolean logged) {
+/** Formats the cleaned records of one output, and their lines in the log of removed text. */
+public final class CleanedRecords {
+    private final OutputFormat format;
+    private final boolean logged;
+    private final @Nullable CleanedTable table;
+
     /** The output for one record, and its log line if one was requested. */
     public record Entry(String text, String log) {}
 
+    public CleanedRecords(OutputFormat format, boolean logged) {
+        this.format = format;
+        this.logged = logged;
+        this.table = format == OutputFormat.CSV || format == OutputFormat.TSV
+                ? new CleanedTable(format == OutputFormat.TSV)
+                : null;
+    }
+
+    /** Returns whether records must be formatted in order on one thread, because the first one defines the header. */
+    public boolean isSequential() {
+        return table != null;
+    }
+
     /** Formats an article; {@code file} is its name in the output folder, or empty. */
     public Entry of(Document.Text text, CleanedArticle result, String file) {
+        if (table != null) {
+            return rows(table, text, result, file);
+        }
         String rest = result.text();
         boolean json = format == OutputFormat.JSONL;
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
@@ -30,11 +51,80 @@ public record CleanedRecords(OutputFormat format, boolean logged) {
                 logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
     }
 
-    /** Formats a record that could not be read. */
+    /** Formats a record that could not be read. Table rows are passed through. */
     public Entry of(Document.Failed failure) {
-        boolean json = format == OutputFormat.JSONL;
+        if (table == null) {
+            boolean json = format == OutputFormat.JSONL;
+            return new Entry(
+                    json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
+                    logged ? RemovedRecord.failed(failure, json) : "");
+        }
+        StringBuilder out = new StringBuilder(begin(failure));
+        for (TableRow row : failure.rows()) {
+            out.append(table.line(row, null, failure.id()));
+        }
         return new Entry(
-                json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
-                logged ? RemovedRecord.failed(failure, json) : "");
+                out.toString(), logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
+    }
+
+    /** Returns the table header if this is the first record. A resumed run calls this for the records it skips. */
+    public String begin(Document document) {
+        if (table == null) {
+            return "";
+        }
+        List<TableRow> rows = CleanedTable.rows(document);
+        return rows.isEmpty()
+                ? ""
+                : table.begin(
+                        rows.get(0).header(),
+                        document instanceof Document.Text text && text.origin().format() == Format.TSV);
+    }
+
+    /** Formats the end of the input: the header of a table without rows, and the text after the last record. */
+    public Entry end(Optional<TableRow.Header> header, String trailing) {
+        String text = table != null && header.isPresent() ? table.begin(header.get(), false) : "";
+        String log = text.isEmpty()
+                ? RemovedRecord.blank(trailing)
+                : new JsonWriter().put("before", trailing).put("written", text.length()) + "\n";
+        return new Entry(text, logged && format != OutputFormat.TEXT ? log : "");
+    }
+
+    private Entry rows(CleanedTable into, Document.Text text, CleanedArticle result, String file) {
+        List<TableRow> rows = CleanedTable.rows(text);
+        List<Integer> paragraphs = text.origin().paragraphs();
+        String head = into.begin(rows.get(0).header(), text.origin().format() == Format.TSV);
+        String where = text.origin().file() + ": " + text.id();
+        String rest = result.text();
+        StringBuilder out = new StringBuilder(head);
+        for (int i = 0; i < rows.size(); i++) {
+            String cell = paragraphs.isEmpty()
+                    ? rest
+                    : paragraphs.get(i) >= 0 && result.isRemoved(paragraphs.get(i)) ? "" : null;
+            out.append(into.line(rows.get(i), cell, where));
+        }
+        if (!logged) {
+            return new Entry(out.toString(), "");
+        }
+        JsonWriter log =
+                RemovedRecord.spans(text, result.removed(), rest.length(), file).put("written", out.length());
+        byte[] source = RemovedRecord.source(text);
+        int start = head.length() + into.textOffset(rows.get(0));
+        String cell = CleanedTable.quote(rest, into.separator());
+        String written = out.toString();
+        int end = start + cell.length();
+        // Usually the spans are enough to rebuild the row. Otherwise the log holds its bytes.
+        boolean rebuilds = written.startsWith(cell, start)
+                && Arrays.equals(
+                        source,
+                        (written.substring(0, start)
+                                        + CleanedTable.quote(text.article().text(), into.separator())
+                                        + written.substring(end))
+                                .getBytes(StandardCharsets.UTF_8));
+        if (rebuilds) {
+            log.putJson("cell", List.of(start, end).toString()).put("separator", String.valueOf(into.separator()));
+        } else {
+            log.put("source", Base64.getEncoder().encodeToString(source));
+        }
+        return new Entry(written, log + "\n");
     }
 }

@@ -1,10 +1,15 @@
 package org.parasift.io.internal.write;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.parasift.classify.Outcome;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
+import org.parasift.train.io.TableRow;
 
 /**
  * Writes records as lines of JSON: the fields that came in as they came in, and one field {@code parasift} with what we add,
@@ -31,9 +36,49 @@ public final class JsonRecords {
         if (json.isPresent()) {
             return EarlierResult.removeFrom(json.get()).with(text, OURS, ours.toString()) + "\n";
         }
-        JsonWriter fresh = new JsonWriter().put("id", document.id());
-        text.ifPresent(other -> fresh.put("text", other));
-        return fresh.putJson(OURS, ours.toString()) + "\n";
+        List<TableRow> rows = document.origin().rows();
+        boolean paragraphs = !document.origin().paragraphs().isEmpty();
+        Map<String, String> members = rows.isEmpty() || paragraphs ? new LinkedHashMap<>() : members(rows.get(0), text);
+        // Programs rely on id and text, whatever the columns are called.
+        members.putIfAbsent("id", JsonObject.quote(document.id()));
+        text.ifPresent(cleaned -> members.computeIfAbsent("text", key -> JsonObject.quote(cleaned)));
+        if (paragraphs) {
+            members.put(
+                    "rows", rows.stream().map(JsonRecords::withoutText).toList().toString());
+        }
+        String displaced = members.put(OURS, ours.toString());
+        if (displaced != null) {
+            members.put(OURS + ".1", displaced);
+        }
+        return object(members) + "\n";
+    }
+
+    private static Map<String, String> members(TableRow row, Optional<String> text) {
+        Map<String, String> members = new LinkedHashMap<>();
+        for (String key : row.header().keys()) {
+            int i = members.size();
+            boolean replaced = i == row.header().text() && text.isPresent();
+            members.put(
+                    key,
+                    replaced
+                            ? JsonObject.quote(text.get())
+                            : row.literals().isEmpty()
+                                    ? JsonObject.quote(row.cell(i))
+                                    : row.literals().get(i));
+        }
+        return members;
+    }
+
+    private static String withoutText(TableRow row) {
+        Map<String, String> members = members(row, Optional.of(""));
+        members.remove(row.header().keys().get(row.header().text()));
+        return object(members);
+    }
+
+    private static String object(Map<String, String> members) {
+        return members.entrySet().stream()
+                .map(member -> JsonObject.quote(member.getKey()) + ": " + member.getValue())
+                .collect(Collectors.joining(", ", "{", "}"));
     }
 
     /** A record that could not be processed. */

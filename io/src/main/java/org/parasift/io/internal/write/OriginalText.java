@@ -82,6 +82,18 @@ final class OriginalText {
         }
     }
 
+    /** Rebuilds a table row from its cleaned form. */
+    static String ofRow(JsonNode record, String row) {
+        int start = record.path("cell").path(0).asInt();
+        int end = record.path("cell").path(1).asInt();
+        String separator = record.path("separator").asText();
+        if (start < 0 || end < start || end > row.length() || separator.length() != 1) {
+            throw new MalformedDataException(0, "a row without a text where it should be");
+        }
+        String text = of(record, CleanedTable.unquote(row.substring(start, end)));
+        return row.substring(0, start) + CleanedTable.quote(text, separator.charAt(0)) + row.substring(end);
+    }
+
     /** Offset after the string that begins at {@code start}. */
     static int literalEnd(String line, int start) {
         if (start >= line.length() || line.charAt(start) != '"') {

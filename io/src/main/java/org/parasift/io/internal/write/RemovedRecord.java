@@ -1,12 +1,17 @@
 package org.parasift.io.internal.write;
 
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
+import org.parasift.train.io.TableRow;
 
 /**
  * What {@code clean --removed} keeps of a record: a line of JSON with which {@code restore} gets the original back.
@@ -22,6 +27,10 @@ import org.parasift.train.io.JsonWriter;
  * {@code encoding} names the character set of a plain text that was not UTF-8.
  * {@code before}, {@code lineEnd} and {@code literal} are there where the usual ones would not be right. A record that
  * could not be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}.
+ *
+ * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
+ * text in it; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
+ * replaced {@code parasift} field.
  */
 public final class RemovedRecord {
     private RemovedRecord() {}
@@ -34,6 +43,26 @@ public final class RemovedRecord {
      * @param asJson whether it was written as a line of JSON
      */
     public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
+        JsonWriter line = spans(text, spans, kept, file);
+        if (asJson) {
+            line.put("to", "jsonl");
+            if (text.origin().byteOrderMark()) {
+                line.putJson("mark", "true");
+            }
+            text.origin()
+                    .json()
+                    .ifPresent(json -> putPlace(line, json, text.article().text()));
+            putUnless(
+                    "",
+                    line,
+                    "source",
+                    Base64.getEncoder().encodeToString(source(text.origin().rows())));
+        }
+        return line + "\n";
+    }
+
+    /** Returns the fields that all output formats share. */
+    static JsonWriter spans(Document.Text text, List<RemovedSpan> spans, int kept, String file) {
         int mark = text.origin().byteOrderMark() ? 1 : 0;
         String content = text.article().text();
         JsonWriter line = new JsonWriter().put("id", text.id());
@@ -51,15 +80,24 @@ public final class RemovedRecord {
                     .put("reason", span.reason())
                     .put("text", span.text()));
         }
-        line.put("kept", kept).put("original", content.length() + mark).put("spans", removed);
-        if (asJson) {
-            line.put("to", "jsonl");
-            if (mark > 0) {
-                line.putJson("mark", "true");
-            }
-            text.origin().json().ifPresent(json -> putPlace(line, json, content));
-        }
-        return line + "\n";
+        return line.put("kept", kept).put("original", content.length() + mark).put("spans", removed);
+    }
+
+    /** Returns the bytes that restoring an article must produce. */
+    static byte[] source(Document.Text text) {
+        Document.Origin origin = text.origin();
+        byte[] rows = source(origin.rows());
+        String plain = (origin.byteOrderMark() ? "\uFEFF" : "") + text.article().text();
+        return rows.length > 0
+                ? rows
+                : origin.json()
+                        .map(JsonObject::original)
+                        .orElse(plain)
+                        .getBytes(Charset.forName(origin.encoding().isEmpty() ? "UTF-8" : origin.encoding()));
+    }
+
+    private static byte[] source(List<TableRow> rows) {
+        return rows.stream().map(TableRow::source).collect(Collectors.joining()).getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Where in its line a text stood, and what else it takes to get that line back. */
@@ -86,11 +124,20 @@ public final class RemovedRecord {
 
     /** The line of a record that could not be processed. */
     public static String failed(Document.Failed record, boolean asJson) {
+        JsonWriter line = failure(record, asJson);
+        return (asJson ? line.put("to", "jsonl") : line) + "\n";
+    }
+
+    static JsonWriter failure(Document.Failed record, boolean withRows) {
         JsonWriter line =
                 new JsonWriter().put("id", record.id()).put("status", "error").put("reason", record.reason());
-        putUnless("", line, "to", asJson ? "jsonl" : "");
-        putUnless("", line, "source", record.source());
-        return line + "\n";
+        byte[] rows = source(withRows ? record.rows() : List.of());
+        putUnless(
+                "",
+                line,
+                "source",
+                rows.length == 0 ? record.source() : Base64.getEncoder().encodeToString(rows));
+        return line;
     }
 
     /** The line that stands for blank lines after the last record. */

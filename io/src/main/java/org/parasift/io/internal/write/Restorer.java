@@ -62,13 +62,7 @@ public final class Restorer {
             }
             try {
                 String kept = Files.readString(file);
-                sink.write(
-                        name,
-                        encoded(
-                                record,
-                                isJson(record)
-                                        ? OriginalText.ofLine(record, kept.replaceFirst("\n\\z", ""))
-                                        : OriginalText.of(record, kept)));
+                sink.write(name, original(record, isJson(record) ? kept.replaceFirst("\n\\z", "") : kept));
             } catch (MalformedDataException e) {
                 throw mismatch(String.valueOf(e.getMessage()));
             } catch (CharacterCodingException e) {
@@ -83,28 +77,15 @@ public final class Restorer {
     public void fromFile(BufferedReader kept, Sink out) throws IOException {
         try {
             for (JsonNode record = next(); record != null; record = next()) {
-                if (isJson(record)) {
-                    String line = line(kept);
-                    if (line == null) {
-                        throw mismatch("fewer lines than clean has left");
-                    }
-                    if (record.has("source")) {
-                        out.write(
-                                "",
-                                Base64.getDecoder().decode(record.path("source").asText()));
-                    } else if (!isLost(record)) {
-                        out.write("", encoded(record, OriginalText.ofLine(record, line)));
-                    }
-                } else if (!record.has("id")) {
-                    out.write("", encoded(record, record.path("before").asText()));
-                } else if (!isLost(record)) {
-                    out.write(
-                            "",
-                            encoded(
-                                    record,
-                                    OriginalText.of(
-                                            record,
-                                            chars(kept, record.path("kept").asInt()))));
+                boolean table = record.has("written");
+                String text = isJson(record)
+                        ? line(kept)
+                        : chars(kept, record.path(table ? "written" : "kept").asInt());
+                if (text == null) {
+                    throw mismatch("fewer lines than clean has left");
+                }
+                if ((record.has("source") && (table || isJson(record))) || !isLost(record)) {
+                    out.write("", original(record, text));
                 }
             }
             if (kept.read() >= 0) {
@@ -113,6 +94,23 @@ public final class Restorer {
         } catch (MalformedDataException e) {
             throw mismatch(String.valueOf(e.getMessage()));
         }
+    }
+
+    private byte[] original(JsonNode record, String kept) {
+        if (record.has("source")) {
+            try {
+                return Base64.getDecoder().decode(record.path("source").asText());
+            } catch (IllegalArgumentException e) {
+                throw mismatch("a line that clean did not write");
+            }
+        }
+        if (!record.has("id")) {
+            return encoded(record, record.path("before").asText());
+        }
+        if (record.has("cell")) {
+            return encoded(record, OriginalText.ofRow(record, kept));
+        }
+        return encoded(record, isJson(record) ? OriginalText.ofLine(record, kept) : OriginalText.of(record, kept));
     }
 
     /** The bytes that the original had. */

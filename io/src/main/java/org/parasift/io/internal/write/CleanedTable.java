@@ -1,0 +1,125 @@
+package org.parasift.io.internal.write;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.TableRow;
+
+/** Formats records as the rows of one table, whose header comes from the first record. Not thread-safe. */
+final class CleanedTable {
+    private final boolean tabs;
+    private TableRow.@Nullable Header header;
+    private List<String> keys = List.of();
+    private char separator = ',';
+
+    CleanedTable(boolean tabs) {
+        this.tabs = tabs;
+    }
+
+    /** Returns the rows of a record, making one up if it is not from a table. */
+    static List<TableRow> rows(Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return ((Document.Failed) document).rows();
+        }
+        if (!text.origin().rows().isEmpty()) {
+            return text.origin().rows();
+        }
+        return List.of(text.origin()
+                .json()
+                .map(TableRow::of)
+                .orElseGet(() -> TableRow.of(new TreeMap<>(
+                        Map.of("id", text.id(), "text", text.article().text())))));
+    }
+
+    /** Returns the header line on the first call, and an empty string afterwards. */
+    String begin(TableRow.Header first, boolean fromTsv) {
+        if (header != null) {
+            return "";
+        }
+        header = first;
+        keys = first.keys();
+        separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
+        return first.byteOrderMark() + join(first.names()) + first.lineEnd();
+    }
+
+    /** Formats a row, replacing its text unless {@code text} is null. */
+    String line(TableRow row, @Nullable String text, String where) {
+        TableRow.Header target = Objects.requireNonNull(header);
+        List<String> cells = row.header().names().equals(target.names())
+                ? new ArrayList<>(row.cells())
+                : aligned(row, target, where);
+        if (text != null) {
+            cells.set(target.text(), text);
+        }
+        return join(cells) + target.lineEnd();
+    }
+
+    /** Returns the offset of the text cell in the line of a row that has this table's columns. */
+    int textOffset(TableRow row) {
+        return row.cells().stream()
+                .limit(row.header().text())
+                .mapToInt(cell -> quote(cell, separator).length() + 1)
+                .sum();
+    }
+
+    char separator() {
+        return separator;
+    }
+
+    private List<String> aligned(TableRow row, TableRow.Header target, String where) {
+        Map<String, String> values = new LinkedHashMap<>();
+        List<String> own = row.header().keys();
+        for (int i = 0; i < own.size(); i++) {
+            if (i != row.header().text()) {
+                values.put(own.get(i), row.cell(i));
+            }
+        }
+        List<String> cells = new ArrayList<>();
+        for (String key : keys) {
+            cells.add(
+                    cells.size() == target.text()
+                            ? row.cell(row.header().text())
+                            : Objects.requireNonNullElse(values.remove(key), ""));
+        }
+        if (!values.isEmpty()) {
+            throw new InvalidInputException(
+                    where,
+                    0,
+                    "column "
+                            + MalformedDataException.quote(
+                                    values.keySet().iterator().next()),
+                    "only the columns of the first record; --to jsonl accepts any");
+        }
+        return cells;
+    }
+
+    private String join(List<String> cells) {
+        String line = cells.stream()
+                .map(cell -> quote(cell, separator))
+                .collect(Collectors.joining(String.valueOf(separator)));
+        return cells.size() == 1 && line.isBlank() ? '"' + line + '"' : line;
+    }
+
+    /** Quotes only where RFC 4180 requires it. Commons CSV quotes more, and TSV readers take needless quotes for text. */
+    static String quote(String cell, char separator) {
+        boolean plain = cell.indexOf(separator) < 0
+                && cell.indexOf('"') < 0
+                && cell.indexOf('\n') < 0
+                && cell.indexOf('\r') < 0;
+        return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';
+    }
+
+    static String unquote(String cell) {
+        return cell.length() > 1 && cell.startsWith("\"")
+                ? cell.substring(1, cell.length() - 1).replace("\"\"", "\"")
+                : cell;
+    }
+}

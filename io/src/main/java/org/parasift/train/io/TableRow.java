@@ -1,0 +1,102 @@
+package org.parasift.train.io;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * All columns of an input row, so that writers can pass them through.
+ *
+ * @param header the table's header
+ * @param cells the values; a malformed row may have more or fewer than the header
+ * @param literals the values as JSON if the input has types; otherwise empty
+ * @param source the bytes of the row and of everything since the previous row, as ISO 8859-1; empty if unavailable
+ */
+public record TableRow(Header header, List<String> cells, List<String> literals, String source) {
+    public TableRow {
+        cells = List.copyOf(cells);
+        literals = List.copyOf(literals);
+    }
+
+    /**
+     * The columns and dialect of a table.
+     *
+     * @param names the column names as written
+     * @param text the index of the text column
+     * @param separator the character between values
+     * @param lineEnd the line terminator
+     * @param byteOrderMark the byte order mark, or an empty string
+     */
+    public record Header(List<String> names, int text, char separator, String lineEnd, String byteOrderMark) {
+        public Header {
+            names = List.copyOf(names);
+        }
+
+        /** Returns unique names, following pandas: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat. */
+        public List<String> keys() {
+            Set<String> keys = new LinkedHashSet<>();
+            Map<String, Integer> repeats = new HashMap<>();
+            for (String name : names) {
+                String stem = name.isBlank() ? "Unnamed: " + keys.size() : name.strip();
+                String key = stem;
+                while (!keys.add(key)) {
+                    key = stem + "." + repeats.merge(stem, 1, Integer::sum);
+                }
+            }
+            return List.copyOf(keys);
+        }
+    }
+
+    /** Creates a row from named values, one of which is {@code text}. */
+    public static TableRow of(Map<String, String> values) {
+        List<String> names = List.copyOf(values.keySet());
+        return new TableRow(
+                new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of(), "");
+    }
+
+    /** Creates a row from the top-level members of an object. A nested text gets a column of its own. */
+    public static TableRow of(JsonObject object) {
+        List<String> names = new ArrayList<>();
+        List<String> cells = new ArrayList<>();
+        List<String> literals = new ArrayList<>();
+        int text = -1;
+        try (JsonParser parser = JsonFields.parser(object.line())) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                names.add(parser.currentName());
+                JsonToken value = parser.nextToken();
+                int start = (int) parser.currentTokenLocation().getCharOffset();
+                String token = parser.skipChildren().getText();
+                boolean string = value == JsonToken.VALUE_STRING;
+                String literal = string || value.isStructStart()
+                        ? object.line()
+                                .substring(start, (int) parser.currentLocation().getCharOffset())
+                        : token;
+                text = start == object.start() ? cells.size() : text;
+                literals.add(literal);
+                cells.add(string ? token : value == JsonToken.VALUE_NULL ? "" : literal);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (text < 0) {
+            text = names.size();
+            names.add("text");
+            cells.add(object.text());
+            literals.add(JsonObject.quote(object.text()));
+        }
+        return new TableRow(new Header(names, text, ',', "\n", ""), cells, literals, "");
+    }
+
+    /** Returns a value, or an empty string if the row is too short. */
+    public String cell(int column) {
+        return column < cells.size() ? cells.get(column) : "";
+    }
+}
