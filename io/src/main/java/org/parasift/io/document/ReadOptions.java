@@ -249,6 +249,6 @@ public final class ReadOptions implements Serializable {
                 + paragraph() + ", joined=" + joined() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
-                + "]";
+                + (emptyRows() ? ", emptyRows]" : "]");
     }
 }

@@ -15,7 +15,7 @@ public final class DataReaders {
 
     /** An object or an array of them, below comments or the fence of a block in Markdown. */
     private static final Pattern JSON = Pattern.compile(
-            "\\s*+(?:(?:#|//|```)[^\\r\\n]*+[\\r\\n]\\s*+)*+(?:\\[\\s*+)?+\\{\\s*+(?:\"[^\"]*+\"\\s*+:|\\})");
+            "\\s*+(?:(?:#|//|```)[^\\r\\n]*+[\\r\\n]\\s*+)*+(?:\\[\\s*+)*+\\{\\s*+(?:\"[^\"]*+\"\\s*+:|\\})");
 
     private DataReaders() {}
 

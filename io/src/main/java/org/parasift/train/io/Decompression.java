@@ -57,7 +57,9 @@ public final class Decompression {
         }
 
         static Optional<Kind> of(byte[] head) {
-            return Arrays.stream(values()).filter(kind -> kind.begins(head)).findFirst();
+            return ZstdFrames.isSkippable(head)
+                    ? Optional.of(ZSTD)
+                    : Arrays.stream(values()).filter(kind -> kind.begins(head)).findFirst();
         }
 
         private boolean begins(byte[] head) {
@@ -68,7 +70,7 @@ public final class Decompression {
         InputStream unpacked(InputStream in) throws IOException {
             return switch (this) {
                 case GZIP -> new GzipMembers(in);
-                case ZSTD -> new ZstdInputStream(in);
+                case ZSTD -> new ZstdInputStream(new ZstdFrames(in));
                 case XZ -> new XZInputStream(in, XZ_MEMORY);
                 default -> throw new IOException("compressed with " + unsupported);
             };
@@ -163,7 +165,7 @@ public final class Decompression {
             int read;
             try {
                 read = in.read(into, from, length);
-            } catch (IOException | MalformedInputException e) {
+            } catch (IOException | MalformedInputException | IllegalStateException e) {
                 throw told(e);
             }
             unpacked += Math.max(0, read);
@@ -181,7 +183,9 @@ public final class Decompression {
             String what = trouble instanceof EOFException ? "truncated" : "damaged";
             String said = String.valueOf(trouble.getMessage());
             return new IOException(
-                    said.startsWith(what) ? said : what + " data (after " + unpacked + " unpacked bytes: " + said + ")",
+                    said.startsWith(what) || said.startsWith("unsupported")
+                            ? said
+                            : what + " data (after " + unpacked + " unpacked bytes: " + said + ")",
                     trouble);
         }
     }

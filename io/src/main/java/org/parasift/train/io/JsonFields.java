@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * next. Owned by one thread.
  */
 final class JsonFields {
-    private static final int DEEPEST = 3;
+    private static final int DEEPEST = 100;
 
     /** So many different sets of names in objects are remembered. */
     private static final int MOST_FORMS = 1000;
@@ -110,7 +111,7 @@ final class JsonFields {
         }
     }
 
-    private static MalformedDataException broken(IOException e) {
+    static MalformedDataException broken(IOException e) {
         long column = 0;
         String message = String.valueOf(e.getMessage());
         if (e instanceof JsonProcessingException json) {
@@ -170,7 +171,7 @@ final class JsonFields {
         private @Nullable Found text(JsonParser parser, JsonToken value) throws IOException {
             int start = (int) parser.currentTokenLocation().getCharOffset();
             String text = parser.getText();
-            if (value == JsonToken.START_ARRAY) {
+            if (value.isStructStart()) {
                 String name = String.valueOf(parser.currentName());
                 text = JsonParagraphs.of(name, parser.readValueAsTree());
                 if (text.isEmpty()) {
@@ -194,8 +195,10 @@ final class JsonFields {
     /** The way to the text: names of objects and, at last, of the field; empty if there is none. */
     private List<String> locate(JsonNode root) {
         List<List<String>> strings = new ArrayList<>();
-        for (int depth = 1; depth <= DEEPEST; depth++) {
-            List<List<String>> level = strings(root, List.of(), depth);
+        Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
+        for (int depth = 1; depth <= DEEPEST && !objects.isEmpty(); depth++) {
+            List<List<String>> level = new ArrayList<>();
+            objects = descend(objects, level);
             int index = names.findText(level, true);
             if (index >= 0) {
                 return level.get(index);
@@ -206,51 +209,52 @@ final class JsonFields {
         return index < 0 ? List.of() : strings.get(index);
     }
 
-    /**
-     * Where in an object the first array of objects with texts begins, behind its bracket: answers of news services wrap
-     * their articles so.
-     *
-     * @return -1 if there is none
-     */
-    int arrayOfTexts(String object) {
-        try (JsonParser parser = JSON.getFactory().createParser(object)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token == JsonToken.START_ARRAY) {
-                    int begin = (int) parser.currentLocation().getCharOffset();
-                    token = parser.nextToken();
-                    if (token == JsonToken.START_OBJECT
-                            && !locate(parser.readValueAsTree()).isEmpty()) {
-                        return begin;
-                    }
-                    for (; token != null && token != JsonToken.END_ARRAY; token = parser.nextToken()) {
-                        parser.skipChildren();
-                    }
-                }
+    /** Adds the paths of the texts in these objects to {@code texts}, and returns the objects one level down. */
+    private static Map<List<String>, JsonNode> descend(Map<List<String>, JsonNode> objects, List<List<String>> texts) {
+        Map<List<String>, JsonNode> below = new LinkedHashMap<>();
+        objects.forEach((path, object) -> object.properties().forEach(field -> {
+            List<String> deeper = new ArrayList<>(path);
+            deeper.add(field.getKey());
+            if (isText(field.getKey(), field.getValue()) && !isPlace(field.getKey(), object)) {
+                texts.add(deeper);
             }
-            return -1;
-        } catch (IOException e) {
-            throw broken(e);
+            if (field.getValue().isObject()) {
+                below.put(deeper, field.getValue());
+            }
+        }));
+        return below;
+    }
+
+    /** Returns whether an object has at least one text outside arrays of objects. */
+    boolean hasText(JsonNode object) {
+        try {
+            return !locate(object).isEmpty();
+        } catch (MalformedDataException several) {
+            return true;
         }
     }
 
-    /** The ways to all strings that stand in so many objects. */
-    private static List<List<String>> strings(JsonNode object, List<String> way, int depth) {
-        List<List<String>> strings = new ArrayList<>();
-        object.properties().forEach(field -> {
-            List<String> deeper = new ArrayList<>(way);
-            deeper.add(field.getKey());
-            if (depth == 1 && isText(field.getKey(), field.getValue()) && !isPlace(field.getKey(), object)) {
-                strings.add(deeper);
-            } else if (depth > 1 && field.getValue().isObject()) {
-                strings.addAll(strings(field.getValue(), deeper, depth - 1));
-            }
-        });
-        return strings;
+    boolean isTextName(String name) {
+        String plain = FieldNames.plain(name);
+        return name.equals(textName)
+                || plain.equals(Field.TEXT.usual())
+                || Field.TEXT.others().contains(plain)
+                || (!otherText.isEmpty() && name.equals(otherText.get(otherText.size() - 1)));
+    }
+
+    /** Returns the path of the text that {@link #find} found in this object. */
+    List<String> path(JsonNode object) {
+        return object.has(textName) ? List.of(textName) : otherText;
+    }
+
+    /** Discards the remembered path, which belonged to a wrapper. */
+    void forget() {
+        otherText = List.of();
+        idSearched = false;
     }
 
     private static boolean isText(String name, JsonNode value) {
-        return value.isTextual()
-                || (value.isArray() && !JsonParagraphs.of(name, value).isEmpty());
+        return value.isTextual() || !JsonParagraphs.of(name, value).isEmpty();
     }
 
     /** Whether a field says which paragraph of which article an object is; then it holds no text. */

@@ -21,7 +21,19 @@ final class JsonParagraphs {
 
     /** Where in a part its text stands. */
     private static final Set<String> PARTS = Set.of(
-            "headline", "heading", "data", "text", "value", "content", "paragraph", "paragraphs", "children", "items");
+            "summary",
+            "lead",
+            "sections",
+            "headline",
+            "heading",
+            "data",
+            "text",
+            "value",
+            "content",
+            "paragraph",
+            "paragraphs",
+            "children",
+            "items");
 
     /** What only an article has. */
     private static final Set<String> OF_ARTICLES = Set.of("title", "url", "link", "body");
@@ -30,6 +42,14 @@ final class JsonParagraphs {
 
     /** The text that an array of this name holds; empty if it holds none, or several. */
     static String of(String name, JsonNode array) {
+        if (!array.isArray()) {
+            // Fundus stores a body as a summary followed by sections.
+            boolean body = (array.has("summary") || array.has("lead"))
+                    && (array.has("sections") || array.has("paragraphs"))
+                    && TEXTS.contains(FieldNames.plain(name))
+                    && !array.has("title");
+            return body ? text(array) : "";
+        }
         boolean strings = !array.isEmpty();
         boolean objects = TEXTS.contains(FieldNames.plain(name));
         for (JsonNode part : array) {

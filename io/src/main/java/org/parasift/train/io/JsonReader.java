@@ -1,5 +1,6 @@
 package org.parasift.train.io;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +24,20 @@ import org.jspecify.annotations.Nullable;
  * put together again.
  */
 public final class JsonReader extends DataReader {
+    private static final int MOST_NAMES = 100;
+
     private final JsonSplitter objects;
     private final JsonFields fields;
     private final boolean labelled;
     private final Map<Field, String> told = new EnumMap<>(Field.class);
     private boolean hasText;
 
-    /** Whether an object before this one wrapped an array of records. */
-    private boolean wrapped;
+    private final JsonNesting nesting;
 
+    /** The names of the members in which wrappers have held records. */
+    private final Set<String> arrays = new HashSet<>();
+
+    private Optional<TableRow> row = Optional.empty();
     private final Deque<ObjectNode> together = new ArrayDeque<>();
     private boolean mayHoldSeveral = true;
     private boolean isPart;
@@ -44,12 +52,14 @@ public final class JsonReader extends DataReader {
         super(window, options);
         this.objects = new JsonSplitter(window, options, notices, before + window.byteOrderMark());
         this.fields = new JsonFields(options.fields());
+        this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
     }
 
     @Override
     public @Nullable DataRecord next() throws IOException {
         while (true) {
+            row = Optional.empty();
             isPart = !together.isEmpty();
             JsonSplitter.Piece piece = isPart ? JsonSplitter.Piece.OBJECT : objects.advance();
             if (piece == JsonSplitter.Piece.END) {
@@ -78,15 +88,37 @@ public final class JsonReader extends DataReader {
         }
         mayHoldSeveral = !together.isEmpty();
         if (mayHoldSeveral) {
-            notices.add("one object that holds several records", options.name() + ":" + objects.line());
+            notices.add("one object that holds several records", where());
             objects.takeBetween();
             return null;
         }
-        JsonFields.Found found = fields.find(line);
-        if (found.wrong().equals(fields.noText()) && (!hasText || wrapped) && opensArray()) {
-            return null;
+        JsonFields.Found found;
+        try {
+            found = fields.find(line);
+        } catch (MalformedDataException e) {
+            // In well-formed JSON, this means that several members have an equal claim to be the text.
+            if (e.getCause() == null && line.startsWith("{") && unwrap(line, false)) {
+                return null;
+            }
+            throw e;
         }
-        return record(line, found, text);
+        boolean wrapper =
+                found.text() == null ? found.wrong().equals(fields.noText()) : isIncidental(line, found.text());
+        return wrapper && unwrap(line, found.text() == null) ? null : record(line, found, text);
+    }
+
+    /** Returns whether a text belongs to a wrapper, like {@code message} or {@code query.text}, or to one of its articles. */
+    private boolean isIncidental(String line, String text) {
+        if ((hasText && arrays.isEmpty()) || line.indexOf('{', 1) < 0) {
+            return false;
+        }
+        JsonNode object = JsonFields.tree(line);
+        List<String> path = fields.path(object);
+        boolean nested = path.size() > 1 && !options.fields().isNamed(Field.TEXT) && !JsonNesting.hasTitle(object);
+        boolean brief = text.length() < JsonNesting.ARTICLE_CHARS;
+        boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
+        return (nested || status)
+                && nesting.others(object, path).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
     }
 
     /** A record out of an object that holds several. */
@@ -96,6 +128,7 @@ public final class JsonReader extends DataReader {
 
     /** The record of an object, which stands in the file as {@code original}, line breaks and all. */
     private DataRecord record(String line, JsonFields.Found found, String original) {
+        reportNested(line);
         if (found.text() == null) {
             if (labelled && fields.lacksText(found)) {
                 objects.takeBetween();
@@ -116,6 +149,10 @@ public final class JsonReader extends DataReader {
         articles.see(fields.otherNames(), values, objects.line());
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
+        if (isPart && !labelled) {
+            row = Optional.of(TableRow.of(
+                    new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
+        }
         Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
         return new DataRecord(objects.line(), place(), values, "", json, "");
     }
@@ -137,7 +174,7 @@ public final class JsonReader extends DataReader {
     private String decoded() {
         String text = decoder.decode(window.bytes(), window.start(), objects.end(), 0);
         if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, options.name() + ":" + objects.line());
+            notices.add(TextDecoder.GUESSED, where());
         }
         return text;
     }
@@ -153,17 +190,64 @@ public final class JsonReader extends DataReader {
         return breaks;
     }
 
-    /** Whether the object wraps an array of records, as the answers of news services do. */
-    private boolean opensArray() {
-        int start = window.start();
-        // As many chars as bytes, so that offsets agree.
-        String text = new String(window.bytes(), start, objects.end() - start, StandardCharsets.ISO_8859_1);
-        int begin = objects.isInArray() ? -1 : fields.arrayOfTexts(text);
-        if (begin >= 0) {
-            wrapped = true;
-            objects.openArray(begin);
+    /** Continues with the articles inside the current object. Returns false if it is not a wrapper. */
+    private boolean unwrap(String line, boolean mayBeEmpty) {
+        if (hasText && arrays.isEmpty() && !objects.isInArray()) {
+            return false; // a line of JSONL that lacks its text
         }
-        return begin >= 0;
+        JsonNesting.Contents contents = nesting.contents(line);
+        if (contents.starts().isEmpty() && !(mayBeEmpty && isEmptyPage(JsonFields.tree(line)))) {
+            return false;
+        }
+        objects.open(byteOffsets(line, contents.starts()));
+        arrays.addAll(arrays.size() < MOST_NAMES ? contents.arrays() : Set.of());
+        fields.forget();
+        contents.unread()
+                .forEach(name -> notices.skip(
+                        "a long text in an unrecognized field",
+                        "; see --text-field",
+                        where() + " " + MalformedDataException.quote(name)));
+        return true;
+    }
+
+    private boolean isEmptyPage(JsonNode object) {
+        return !JsonNesting.hasTitle(object)
+                && arrays.stream().map(object::path).anyMatch(member -> member.isArray() && member.isEmpty());
+    }
+
+    /** Converts offsets of opening braces from chars to bytes: the nth brace is the same in both. */
+    private List<Integer> byteOffsets(String line, List<Integer> braces) {
+        List<Integer> offsets = new ArrayList<>();
+        int inChars = 0;
+        int inBytes = 0;
+        for (int brace : braces) {
+            while (inChars < brace) {
+                inChars = line.indexOf('{', inChars + 1);
+                do {
+                    inBytes++;
+                } while (window.bytes()[window.start() + inBytes] != '{');
+            }
+            offsets.add(inBytes);
+        }
+        return offsets;
+    }
+
+    /** Reports the articles inside a record, which are not read. */
+    private void reportNested(String line) {
+        if (line.indexOf('{', 1) >= 0) {
+            JsonNode object = JsonFields.tree(line);
+            nesting.others(object, fields.path(object))
+                    .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));
+        }
+    }
+
+    private String where() {
+        return options.name() + ":" + objects.line();
+    }
+
+    @Override
+    public Optional<TableRow> row() {
+        return row;
     }
 
     /** Says once where a field is read from, if that is another name than was asked for. */

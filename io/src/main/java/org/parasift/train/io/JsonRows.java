@@ -87,11 +87,16 @@ final class JsonRows {
         return rows;
     }
 
+    private static boolean hasText(JsonNode row, FieldNames names) {
+        int index = names.find(Field.TEXT, names(row));
+        return index >= 0 && !row.path(names(row).get(index)).path(0).has("title");
+    }
+
     /** The members with their keys as ids, unless those are mere numbers; none if one of them has no text or there is but one. */
     private static List<ObjectNode> byKey(JsonNode object, FieldNames names) {
         List<ObjectNode> rows = new ArrayList<>();
         for (String key : names(object)) {
-            if (!(object.get(key) instanceof ObjectNode row) || names.find(Field.TEXT, names(row)) < 0) {
+            if (!(object.get(key) instanceof ObjectNode row) || !hasText(row, names)) {
                 return List.of();
             }
             ObjectNode named = JsonNodeFactory.instance.objectNode();

@@ -2,6 +2,10 @@ package org.parasift.train.io;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.List;
 
 /**
  * Cuts a stream into JSON objects, one a line, over several lines, or in an array, and remembers what stands between them. Each
@@ -10,6 +14,9 @@ import java.nio.charset.StandardCharsets;
  */
 final class JsonSplitter {
     private static final int BYTE_ORDER_MARK = 3;
+
+    /** Each level of wrappers parses its contents again, so their depth is limited. */
+    private static final int DEEPEST = 32;
 
     /** Stands before each object in a JSON text sequence (RFC 7464). */
     private static final byte RECORD_SEPARATOR = 0x1E;
@@ -33,8 +40,10 @@ final class JsonSplitter {
     private long pieceLine;
     private int size;
     private int objectSize;
-    private boolean inArray;
-    private long wrapperEnd;
+    private int depth;
+    private final Deque<Wrapper> wrappers = new ArrayDeque<>();
+
+    private record Wrapper(long base, Iterator<Integer> starts, long end) {}
 
     /** The objects of a file, and what stands before it. */
     JsonSplitter(ByteWindow window, RecordOptions options, Notices notices, String before) {
@@ -50,7 +59,9 @@ final class JsonSplitter {
     Piece advance() throws IOException {
         window.pass(window.start() + size);
         size = 0;
-        passBetween();
+        if (!nextInWrapper()) {
+            passBetween();
+        }
         pieceLine = line;
         if (window.size() == 0) {
             return Piece.END;
@@ -70,7 +81,7 @@ final class JsonSplitter {
         if (objectSize > largest && end < 0) {
             return passLine();
         }
-        size = inArray ? objectSize : afterLineEnd();
+        size = isInArray() ? objectSize : afterLineEnd();
         if (objectSize > largest) {
             pass(size);
             return tooLarge();
@@ -89,15 +100,16 @@ final class JsonSplitter {
     private void passBetween() throws IOException {
         int at = 0;
         int bracket = -1;
+        int opened = 0;
         while (at < window.size() || window.fill()) {
             byte b = window.bytes()[window.start() + at];
-            if (inArray && b == ']') {
-                inArray = false;
-                at = Math.max(at, (int) (wrapperEnd - window.offset(window.start())) - 1);
-            } else if (!inArray && bracket < 0 && b == '[') {
-                bracket = at;
-            } else if (!inArray && bracket >= 0 && (b == '{' || b == ']')) {
-                inArray = true;
+            if (depth > 0 && opened == 0 && b == ']') {
+                depth--;
+            } else if (b == '[') {
+                bracket = opened++ == 0 ? at : bracket;
+            } else if (opened > 0 && (b == '{' || b == ']')) {
+                depth += opened;
+                opened = 0;
                 continue;
             } else if (isMark(at)) {
                 at += BYTE_ORDER_MARK - 1;
@@ -107,16 +119,16 @@ final class JsonSplitter {
                     at++;
                 }
             } else if (!isBlank(b) && b != ',') {
-                pass(inArray || bracket < 0 ? at : bracket);
+                pass(opened == 0 ? at : bracket);
                 return;
             }
             at++;
         }
-        if (inArray) {
+        if (depth > 0) {
             notices.add("an array that never ends; the file may be cut off", name);
         }
         pass(window.size());
-        inArray = false;
+        depth = 0;
     }
 
     private static boolean isBlank(byte b) {
@@ -221,17 +233,33 @@ final class JsonSplitter {
         return tooLarge();
     }
 
-    /** Reads the elements of an array that begins after so many bytes of the object as if it were the file. */
-    void openArray(int begin) {
-        wrapperEnd = window.offset(window.start() + size);
+    /** Replaces the current object with the objects inside it that begin at these byte offsets. */
+    void open(List<Integer> starts) {
+        if (wrappers.size() == DEEPEST) {
+            throw new MalformedDataException(0, "deeply nested articles", "at most " + DEEPEST + " levels");
+        }
+        long base = window.offset(window.start());
+        wrappers.push(new Wrapper(base, starts.iterator(), base + size));
         line -= lines(window.start(), window.start() + size);
         size = 0;
-        pass(begin);
-        inArray = true;
+    }
+
+    /** Moves to the next object of an open wrapper, all of which is in the window. Returns false if there is none. */
+    private boolean nextInWrapper() {
+        while (!wrappers.isEmpty()) {
+            Wrapper wrapper = wrappers.element();
+            boolean more = wrapper.starts.hasNext();
+            pass((int) ((more ? wrapper.base + wrapper.starts.next() : wrapper.end) - window.offset(window.start())));
+            if (more) {
+                return true;
+            }
+            wrappers.pop();
+        }
+        return false;
     }
 
     boolean isInArray() {
-        return inArray;
+        return depth > 0 || !wrappers.isEmpty();
     }
 
     /** Where the object ends. */

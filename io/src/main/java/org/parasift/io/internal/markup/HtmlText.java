@@ -21,7 +21,8 @@ public final class HtmlText {
     private static final Set<String> NEVER_SHOWN = TextLines.names(
             "script style noscript noframes head select datalist svg math canvas iframe object audio video rp");
 
-    private static final Pattern HIDES = Pattern.compile("(?i)display\\s*:\\s*none|visibility\\s*:\\s*hidden");
+    private static final Pattern HIDES =
+            Pattern.compile("(?i)(?<![\\w-])(display\\s*:\\s*none|visibility\\s*:\\s*hidden)");
 
     private static final Set<String> PREFORMATTED = TextLines.names("pre listing xmp plaintext textarea");
     private static final Pattern KEEPS_LINES = Pattern.compile("(?i)white-space\\s*:\\s*(pre|break-spaces)");
@@ -40,12 +41,16 @@ public final class HtmlText {
     private HtmlText() {}
 
     public static String of(String html) {
+        return of(html, false);
+    }
+
+    private static String of(String html, boolean looseLines) {
         Parser parser = Parser.htmlParser();
         if (isXhtml(html.substring(0, Math.min(HEAD, html.length())).stripLeading())) {
             parser.tagSet().onNewTag(tag -> tag.set(Tag.SelfClose));
         }
         Document page = Jsoup.parse(html, "", parser);
-        Lines lines = new Lines();
+        Lines lines = new Lines(looseLines);
         page.filter(lines);
         return lines.text.text();
     }
@@ -58,7 +63,8 @@ public final class HtmlText {
         if (!hasTag(value)) {
             return value;
         }
-        return of(BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>");
+        return of(
+                BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>", true);
     }
 
     /** The pattern is tried where a tag can begin only: a search would try it at every char. */
@@ -87,10 +93,17 @@ public final class HtmlText {
         final TextLines text = new TextLines();
         private int preformatted;
 
+        /** Whether line breaks in text outside all elements end paragraphs, as in plain text with an embedded post. */
+        private final boolean looseLines;
+
+        Lines(boolean looseLines) {
+            this.looseLines = looseLines;
+        }
+
         @Override
         public FilterResult head(Node node, int depth) {
             if (node instanceof TextNode words) {
-                add(words.getWholeText());
+                add(words.getWholeText(), looseLines && words.parentNameIs("body"));
             } else if (node instanceof Element element) {
                 if (isHidden(element)) {
                     return FilterResult.SKIP_ENTIRELY;
@@ -120,8 +133,8 @@ public final class HtmlText {
             return FilterResult.CONTINUE;
         }
 
-        private void add(String words) {
-            if (preformatted == 0) {
+        private void add(String words, boolean keepLines) {
+            if (preformatted == 0 && !keepLines) {
                 text.add(words);
                 return;
             }
@@ -140,7 +153,10 @@ public final class HtmlText {
         return NEVER_SHOWN.contains(name)
                 || (name.equals("template") && !element.hasAttr("shadowrootmode"))
                 || (name.equals("dialog") && !element.hasAttr("open"))
-                || element.hasAttr("hidden")
+                // Browsers reveal collapsed sections on search, and React moves streamed content into place.
+                || (element.hasAttr("hidden")
+                        && !element.attr("hidden").equalsIgnoreCase("until-found")
+                        && !element.id().matches("S:\\w+"))
                 || element.hasAttr("popover")
                 || (element.hasAttr("style")
                         && HIDES.matcher(element.attr("style")).find());

@@ -1,20 +1,27 @@
 package org.parasift.io.internal.markup;
 
+import static org.parasift.io.internal.markup.XmlRecords.name;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.CDataNode;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
-import org.jsoup.select.NodeVisitor;
+import org.jsoup.select.NodeFilter;
 import org.parasift.train.io.MalformedDataException;
 
 /**
@@ -24,18 +31,20 @@ import org.parasift.train.io.MalformedDataException;
 public final class XmlText {
     /** Roots that hold no articles, and what they are. */
     private static final Map<String, String> OTHERS = Map.ofEntries(
-            Map.entry("rss", "an RSS feed"),
-            Map.entry("feed", "an Atom feed"),
-            Map.entry("rdf", "an RDF file"),
             Map.entry("urlset", "a sitemap"),
             Map.entry("sitemapindex", "a sitemap"),
             Map.entry("mediawiki", "a dump of a wiki"),
             Map.entry("svg", "an image"),
             Map.entry("plist", "a property list"));
 
-    /** Elements of which each is an article where several stand side by side. */
-    private static final Set<String> ARTICLES =
-            TextLines.names("tei article doc document story newsitem nitf item record page entry post");
+    private static final Set<String> FEEDS = TextLines.names("rss feed rdf");
+
+    /** Siblings of the body that belong to the story. */
+    private static final Set<String> LEADS =
+            TextLines.names("title headline subtitle subheadline standfirst lead leadparagraph summary abstract p");
+
+    /** Text outside all articles becomes a record from this length; anything shorter is taken for metadata. */
+    private static final int PROSE_CHARS = 200;
 
     private static final Set<String> PARAGRAPHS = TextLines.names(
             "p para ab l head headline hl1 hl2 title item byline dateline caption h1 h2 h3 h4 h5 h6 li td cell"
@@ -55,50 +64,102 @@ public final class XmlText {
 
     private XmlText() {}
 
-    /** An article; its id is empty if the file has none. */
-    public record Article(String id, String text) {}
+    /** An article with its id, which may be empty, and the simple child elements that are not part of its text. */
+    public record Article(String id, String text, Map<String, String> fields) {
+        public Article(String id, String text) {
+            this(id, text, Map.of());
+        }
+    }
 
-    /** The articles of a file, in their order; {@link MalformedDataException} if it is of a kind that holds none. */
+    /** Returns the articles of one or more concatenated documents; throws if they are of a kind that holds none. */
     public static List<Article> of(String xml) {
-        Element root = Jsoup.parse(xml, "", Parser.xmlParser()).firstElementChild();
-        if (root == null) {
-            return List.of(new Article("", ""));
-        }
-        String other = OTHERS.get(name(root));
-        if (other != null) {
-            throw new MalformedDataException(0, other, "articles; see --from text");
-        }
-        List<Element> several = root.children().stream()
-                .filter(child -> ARTICLES.contains(name(child)))
-                .toList();
         List<Article> articles = new ArrayList<>();
-        for (Element article : several.size() > 1 ? several : List.of(root)) {
-            String id = article.hasAttr("xml:id") ? article.attr("xml:id") : article.attr("id");
-            Lines lines = new Lines();
-            content(article).traverse(lines);
-            articles.add(new Article(id, lines.text.text()));
-        }
-        return articles;
-    }
-
-    /** A name without its prefix, in small letters. */
-    private static String name(Element element) {
-        return element.tagName().replaceFirst(".*:", "").toLowerCase(Locale.ROOT);
-    }
-
-    /** Where the text stands, if a part of the article is named so. */
-    private static Element content(Element article) {
-        for (String part : name(article).equals("tei") ? List.of("text") : List.of("body", "main", "text")) {
-            for (Element child : article.children()) {
-                if (name(child).equals(part) && !child.children().isEmpty()) {
-                    return child;
-                }
+        for (Element root : Jsoup.parse(xml, "", Parser.xmlParser()).children()) {
+            String other = OTHERS.get(name(root));
+            if (other != null) {
+                throw new MalformedDataException(0, other, "articles; see --from text");
+            }
+            List<Element> items = FEEDS.contains(name(root))
+                    ? root.select("> channel > item, > item, > entry, > *|entry")
+                    : List.of();
+            if (items.isEmpty()) {
+                addArticles(root, articles);
+            } else {
+                items.forEach(item -> articles.add(article(item, feedContent(item), Set.of())));
             }
         }
-        return article;
+        return articles.isEmpty() ? List.of(new Article("", "")) : articles;
     }
 
-    private static final class Lines implements NodeVisitor {
+    private static void addArticles(Element root, List<Article> articles) {
+        List<Element> records = XmlRecords.in(root);
+        if (records.size() < 2) {
+            articles.add(article(root, content(root), Set.of()));
+            return;
+        }
+        Set<Element> separate = new HashSet<>(records);
+        for (Element record : records) {
+            Article article = article(record, content(record), separate);
+            if (!article.text().isEmpty() || record.stream().skip(1).noneMatch(separate::contains)) {
+                articles.add(article);
+            }
+        }
+        Article rest = article(root, List.of(root), separate);
+        if (!separate.contains(root)
+                && rest.text()
+                        .lines()
+                        .anyMatch(line -> line.length() >= PROSE_CHARS || line.matches(".{40,}[.!?\"”。]"))) {
+            articles.add(rest);
+        }
+    }
+
+    private static Article article(Element record, List<Element> parts, Set<Element> separate) {
+        Lines lines = new Lines(element -> !element.equals(record) && separate.contains(element));
+        parts.forEach(part -> part.filter(lines));
+        lines.addLines(HtmlText.ofValue(XmlRecords.attributeText(record)));
+        Map<String, StringJoiner> values = new LinkedHashMap<>();
+        Set<Element> inText = new HashSet<>(parts);
+        for (Element child : inText.contains(record) ? List.<Element>of() : record.children()) {
+            if (!inText.contains(child) && child.childrenSize() == 0) {
+                values.computeIfAbsent(name(child), key -> new StringJoiner("\n"))
+                        .add(child.hasAttr("href") ? child.attr("href") : child.text());
+            }
+        }
+        Map<String, String> fields = new LinkedHashMap<>();
+        values.forEach((key, value) -> fields.put(key, value.toString()));
+        String id = record.hasAttr("xml:id") ? record.attr("xml:id") : record.attr("id");
+        return new Article(
+                id.isEmpty() ? fields.getOrDefault("guid", fields.getOrDefault("id", "")) : id,
+                lines.text.text(),
+                fields);
+    }
+
+    /** Returns the title and the fullest form of an RSS item or Atom entry. */
+    private static List<Element> feedContent(Element item) {
+        List<Element> own = item.children().stream()
+                .filter(child -> child.hasText() && !child.normalName().matches("(media|itunes):.*"))
+                .toList();
+        Stream<Element> body = Stream.of("encoded", "full-text", "content", "body", "text", "description", "summary")
+                .flatMap(part -> own.stream().filter(child -> name(child).equals(part)))
+                .limit(1);
+        return Stream.concat(own.stream().filter(child -> name(child).equals("title")), body)
+                .toList();
+    }
+
+    /** Returns the body with its headline and lead, or the whole element if it has no structured body. */
+    private static List<Element> content(Element article) {
+        Set<String> bodies = name(article).equals("tei") ? Set.of("text") : Set.of("body", "main", "text");
+        List<Element> children = article.children();
+        return children.stream().anyMatch(child -> bodies.contains(name(child)) && child.childrenSize() > 0)
+                ? children.stream()
+                        .filter(child -> bodies.contains(name(child))
+                                || LEADS.contains(name(child))
+                                || child.ownText().length() >= PROSE_CHARS)
+                        .toList()
+                : List.of(article);
+    }
+
+    private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
 
         /** Elements that are open and blocks. */
@@ -107,14 +168,20 @@ public final class XmlText {
         /** Whether text stands beside the elements of a block; asked once, for a block may have any number of them. */
         private final Map<Element, Boolean> mixed = new HashMap<>();
 
-        private int about;
+        private final Predicate<Element> excluded;
+
+        Lines(Predicate<Element> excluded) {
+            this.excluded = excluded;
+        }
 
         @Override
-        public void head(Node node, int depth) {
-            if (node instanceof TextNode words && about == 0) {
+        public FilterResult head(Node node, int depth) {
+            if (node instanceof TextNode words) {
                 add(words);
             } else if (node instanceof Element element) {
-                about += ABOUT.contains(name(element)) ? 1 : 0;
+                if (ABOUT.contains(name(element)) || excluded.test(element)) {
+                    return FilterResult.SKIP_ENTIRELY;
+                }
                 if (name(element).equals("lb") || name(element).equals("br")) {
                     text.endLine();
                 } else if (isBlock(element)) {
@@ -124,18 +191,28 @@ public final class XmlText {
                     text.begin(element);
                 }
             }
+            return FilterResult.CONTINUE;
         }
 
         /** Adds text; lines that no program has wrapped are paragraphs. */
         private void add(TextNode words) {
             String all = words.getWholeText();
+            String extracted = HtmlText.ofValue(all);
+            if (!extracted.equals(all)) {
+                addLines(extracted);
+                return;
+            }
             Node around = words.parent();
             if (around == null
-                    || around.childNodeSize() > 1
+                    || (around.childNodeSize() > 1 && !(words instanceof CDataNode))
                     || !PLAIN_LINES.matcher(all).find()) {
                 text.add(all);
                 return;
             }
+            addLines(all);
+        }
+
+        void addLines(String all) {
             for (String line : all.split("\\R", -1)) {
                 text.add(line);
                 text.endLine();
@@ -143,9 +220,8 @@ public final class XmlText {
         }
 
         @Override
-        public void tail(Node node, int depth) {
+        public FilterResult tail(Node node, int depth) {
             if (node instanceof Element element) {
-                about -= ABOUT.contains(name(element)) ? 1 : 0;
                 if (element.equals(blocks.peek())) {
                     mixed.remove(blocks.pop());
                     text.endBlock();
@@ -153,6 +229,7 @@ public final class XmlText {
                     text.end(element);
                 }
             }
+            return FilterResult.CONTINUE;
         }
 
         private boolean isBlock(Element element) {

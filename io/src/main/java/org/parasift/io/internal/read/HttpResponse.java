@@ -2,6 +2,7 @@ package org.parasift.io.internal.read;
 
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -12,12 +13,15 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.DamagedException;
 import org.parasift.train.io.Decompression;
 
 /** What a server has answered, as a crawler stored it; {@link #content} is what the page's author wrote. */
 @SuppressWarnings("ArrayRecordComponent") // answers are not compared
 record HttpResponse(int status, Map<String, String> fields, byte[] body) {
     private static final Pattern STATUS = Pattern.compile("HTTP\\S* +(\\d{3})\\b.*");
+
+    private static final Pattern INTERIM = Pattern.compile("HTTP\\S* +1(?!01)\\d\\d\\b.*");
 
     /** Whether bytes begin like an answer. */
     static boolean isAnswer(byte[] block) {
@@ -26,8 +30,20 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
 
     /** Takes an answer apart; lines of the header that are out of shape are passed over. */
     static HttpResponse parse(byte[] block) throws IOException {
-        int next = lineEnd(block, 0);
-        Matcher status = STATUS.matcher(line(block, 0, next));
+        int start = 0;
+        // Interim responses, such as 103 Early Hints, are headers without a body (RFC 9110, section 15.2).
+        while (INTERIM.matcher(line(block, start, lineEnd(block, start))).matches()) {
+            int end = start;
+            while (!line(block, end, lineEnd(block, end)).isEmpty()) {
+                end = lineEnd(block, end);
+            }
+            if (lineEnd(block, end) == block.length) {
+                break;
+            }
+            start = lineEnd(block, end);
+        }
+        int next = lineEnd(block, start);
+        Matcher status = STATUS.matcher(line(block, start, next));
         if (!status.matches()) {
             throw new IOException("no status (expected HTTP/1.1 200 or the like)");
         }
@@ -70,19 +86,41 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
     }
 
     /** The body as the page's author wrote it; {@link IOException} if it is damaged, cut off or too large. */
-    byte[] content(ReadOptions options) throws IOException {
+    byte[] content(ReadOptions options, boolean truncated) throws IOException {
         boolean chunked = field("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked");
-        byte[] sent = chunked ? joined(body) : body;
+        byte[] sent = chunked ? joined(body, truncated) : body;
         if (sent.length == 0) {
             return sent;
         }
         try (InputStream in = Decompression.openBody(sent, field("Content-Encoding"), options.largestRatio())) {
-            return DocumentReader.readAll(in, options);
+            return DocumentReader.readAll(truncated ? untilDamage(in) : in, options);
         }
     }
 
+    /** Ends a stream where decompression fails, provided that something was read. */
+    private static InputStream untilDamage(InputStream body) {
+        return new FilterInputStream(body) {
+            private boolean begun;
+
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                try {
+                    int read =
+                            in.read(into, from, Math.min(length, 256)); // a decoder discards the whole read that fails
+                    begun = true;
+                    return read;
+                } catch (IOException e) {
+                    if (begun && (e instanceof DamagedException || e.getCause() != null)) {
+                        return -1;
+                    }
+                    throw e;
+                }
+            }
+        };
+    }
+
     /** The chunks of a body in one; a body that a crawler has joined already stays as it is. */
-    private static byte[] joined(byte[] chunks) throws IOException {
+    private static byte[] joined(byte[] chunks, boolean truncated) throws IOException {
         ByteArrayOutputStream joined = new ByteArrayOutputStream(chunks.length);
         int next = 0;
         while (next < chunks.length) {
@@ -98,10 +136,11 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
             if (length == 0) {
                 return joined.toByteArray();
             }
-            if (length > chunks.length - end) {
+            if (length > chunks.length - end && !truncated) {
                 throw new EOFException(
                         "truncated body (" + (chunks.length - end) + " bytes of a chunk of " + length + ")");
             }
+            length = Math.min(length, chunks.length - end);
             joined.write(chunks, end, length);
             next = lineEnd(chunks, end + length);
         }

@@ -60,6 +60,9 @@ final class WarcDocuments extends DocumentReader {
             if (record == null) {
                 return open.isEmpty() ? null : unfinished();
             }
+            if (address(record).startsWith("metadata:") || isOversizedMedia(record)) {
+                continue;
+            }
             Optional<Document> document =
                     record.wrong().isEmpty() ? document(record) : Optional.of(failed(address(record), record.wrong()));
             if (document.isPresent()) {
@@ -71,6 +74,20 @@ final class WarcDocuments extends DocumentReader {
             }
         }
         return unfinished();
+    }
+
+    private static boolean isOversizedMedia(WarcRecords.Entry record) {
+        if (record.wrong().isEmpty() || record.block().length == 0) {
+            return false;
+        }
+        try {
+            return !mayBeText(
+                    HttpResponse.isAnswer(record.block())
+                            ? HttpResponse.parse(record.block()).field("Content-Type")
+                            : record.field("Content-Type").replace("application/http", ""));
+        } catch (IOException e) {
+            return false; // reported as oversized
+        }
     }
 
     /** Gives up the page that has waited longest for its last segment. */
@@ -127,7 +144,12 @@ final class WarcDocuments extends DocumentReader {
                 case "conversion" -> document(id, block, type.isEmpty() ? "text/plain" : type);
                 case "resource" -> document(id, block, type);
                 case "response" ->
-                    HttpResponse.isAnswer(block) ? answer(id, HttpResponse.parse(block)) : Optional.empty();
+                    HttpResponse.isAnswer(block)
+                            ? answer(
+                                    id,
+                                    HttpResponse.parse(block),
+                                    !record.field("WARC-Truncated").isEmpty())
+                            : Optional.empty();
                 default -> Optional.empty();
             };
         } catch (InvalidInputException e) {
@@ -137,10 +159,10 @@ final class WarcDocuments extends DocumentReader {
         }
     }
 
-    private Optional<Document> answer(String id, HttpResponse answer) throws IOException {
+    private Optional<Document> answer(String id, HttpResponse answer, boolean truncated) throws IOException {
         boolean page = answer.status() == 200 || answer.status() == 203;
         String type = answer.field("Content-Type");
-        return page && mayBeText(type) ? document(id, answer.content(options), type) : Optional.empty();
+        return page && mayBeText(type) ? document(id, answer.content(options, truncated), type) : Optional.empty();
     }
 
     /** Whether a type is that of a page or a text, or says nothing. */

@@ -141,9 +141,12 @@ final class WarcRecords {
         }
         long length = Long.parseLong(promised);
         if (length > largest) {
-            long left = length;
+            // The beginning tells whether this is a page at all.
+            byte[] head = block((int) Math.min(length, BUFFER));
+            long left = length - head.length;
             for (; left > 0 && peek() >= 0; left -= skip(left)) {}
-            return failed(fields, RecordOptions.tooLarge(largest) + (left > 0 ? before : ""));
+            return new Entry(
+                    fields, left > 0 ? new byte[0] : head, RecordOptions.tooLarge(largest) + (left > 0 ? before : ""));
         }
         byte[] block = block((int) length);
         try {

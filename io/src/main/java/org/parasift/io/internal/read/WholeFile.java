@@ -6,7 +6,9 @@ import java.nio.charset.Charset;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,9 +20,12 @@ import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
+import org.parasift.train.io.TableRow;
 
 /** A file that is read as a whole: plain text, a page, or XML, which may hold several articles. */
 final class WholeFile extends DocumentReader {
+    private static final int SHARED_COLUMNS = 100;
+
     private final InputStream in;
     private final Format format;
     private final Deque<Document> documents = new ArrayDeque<>();
@@ -54,17 +59,41 @@ final class WholeFile extends DocumentReader {
             }
             case XML -> {
                 List<XmlText.Article> articles = XmlText.of(markup(bytes, options.encoding()));
+                // Give all articles the same columns, so that they fit one table.
+                List<String> shared = articles.stream()
+                        .flatMap(article -> article.fields().keySet().stream())
+                        .distinct()
+                        .limit(SHARED_COLUMNS)
+                        .toList();
                 for (int i = 0; i < articles.size(); i++) {
                     String own = articles.get(i).id();
                     String name = articles.size() == 1 ? id : own.isEmpty() ? id + ":" + (i + 1) : own;
-                    add(name, articles.get(i).text());
+                    Map<String, String> columns = new LinkedHashMap<>(Map.of("id", name));
+                    for (String field : shared) {
+                        columns.putIfAbsent(field, articles.get(i).fields().getOrDefault(field, ""));
+                    }
+                    articles.get(i).fields().forEach(columns::putIfAbsent);
+                    columns.put("text", articles.get(i).text());
+                    add(
+                            name,
+                            articles.get(i).text(),
+                            origin(format).withRows(List.of(TableRow.of(columns)), List.of()));
                 }
             }
             default -> {
                 String text = decode(bytes, InputFiles.shown(name));
                 String encoding = decoder.isUtf8() ? "" : encoding(bytes, text);
                 boolean mark = decoder.byteOrderMark();
-                add(id, text, new Document.Origin(name, "", format, mark, encoding, Optional.empty()));
+                List<String> pieces = options.whole() ? List.of(text) : PressExport.split(text);
+                for (int i = 0; i < pieces.size(); i++) {
+                    add(
+                            pieces.size() == 1 ? id : id + ":" + (i + 1),
+                            pieces.get(i),
+                            new Document.Origin(name, "", format, mark && i == 0, encoding, Optional.empty()));
+                    // Only the first piece has a byte order mark.
+                    encoding = Map.of("UTF-16", "UTF-16BE", "x-UTF-16LE-BOM", "UTF-16LE")
+                            .getOrDefault(encoding, encoding);
+                }
             }
         }
     }

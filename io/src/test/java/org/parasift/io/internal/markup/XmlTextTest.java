@@ -54,7 +54,7 @@ class XmlTextTest {
 
     @Test
     void whatHoldsNoArticlesIsNamed() {
-        assertThatThrownBy(() -> XmlText.of("<rss version='2.0'><channel/></rss>"))
-                .hasMessage("an RSS feed (expected articles; see --from text)");
+        assertThatThrownBy(() -> XmlText.of("<urlset><url/></urlset>"))
+                .hasMessage("a sitemap (expected articles; see --from text)");
     }
 }

@@ -1,0 +1,141 @@
+package org.parasift.train.io;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds articles nested inside a JSON object, so that each is either read or reported. Not thread-safe.
+ *
+ * <p>An object without a text of its own is a wrapper: its members that contain texts are read in its place. An object
+ * with a text is a record, and further articles inside it are reported as skipped.
+ */
+final class JsonNesting {
+    /** A nested text without a title counts as an article from this length; shorter ones are captions, tags and the like. */
+    static final int ARTICLE_CHARS = 80;
+
+    /** A string of this length counts as an article under any name. */
+    private static final int PROSE_CHARS = 400;
+
+    private final JsonFields fields;
+
+    JsonNesting(JsonFields fields) {
+        this.fields = fields;
+    }
+
+    /**
+     * The contents of a wrapper.
+     *
+     * @param starts the offset of each object to read
+     * @param unread the member name of each long string outside those objects
+     * @param arrays the names of the members that hold those objects
+     */
+    record Contents(List<Integer> starts, List<String> unread, Set<String> arrays) {}
+
+    Contents contents(String wrapper) {
+        Contents contents = new Contents(new ArrayList<>(), new ArrayList<>(), new HashSet<>());
+        try (JsonParser parser = JsonFields.parser(wrapper)) {
+            parser.nextToken();
+            while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                member(parser, contents);
+            }
+        } catch (IOException e) {
+            throw JsonFields.broken(e);
+        }
+        return contents;
+    }
+
+    /** If one object of an array contains a text, all are read, so that those without one are reported. */
+    private void member(JsonParser parser, Contents into) throws IOException {
+        String name = parser.currentName();
+        List<Integer> starts = new ArrayList<>();
+        boolean texts = false;
+        int inObjects = 0;
+        int strings = 0;
+        int depth = 0;
+        do {
+            JsonToken token = parser.nextToken();
+            depth += token == JsonToken.START_ARRAY ? 1 : token == JsonToken.END_ARRAY ? -1 : 0;
+            if (token == JsonToken.START_OBJECT) {
+                starts.add((int) parser.currentTokenLocation().getCharOffset());
+                JsonNode object = parser.readValueAsTree();
+                texts = texts || containsText(object, true);
+                inObjects += texts ? 0 : longStrings(object);
+            } else if (token == JsonToken.VALUE_STRING && isProse(parser.getText())) {
+                strings++;
+            }
+        } while (depth > 0);
+        if (texts) {
+            into.starts.addAll(starts);
+            into.arrays.add(name);
+        }
+        into.unread.addAll(Collections.nCopies(strings + (texts ? 0 : inObjects), name));
+    }
+
+    private boolean containsText(JsonNode node, boolean candidate) {
+        if (candidate && node.isObject() && fields.hasText(node)) {
+            return true;
+        }
+        for (JsonNode child : node) {
+            if (containsText(child, node.isArray())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static int longStrings(JsonNode node) {
+        int count = node.isTextual() && isProse(node.asText()) ? 1 : 0;
+        for (JsonNode child : node) {
+            count += longStrings(child);
+        }
+        return count;
+    }
+
+    private static boolean isProse(String value) {
+        return value.length() >= PROSE_CHARS && value.indexOf(' ') >= 0;
+    }
+
+    /** Returns the articles inside a record, other than the one at {@code path}. */
+    List<JsonNode> others(JsonNode record, List<String> path) {
+        List<JsonNode> found = new ArrayList<>();
+        collect(record, path, found);
+        return found;
+    }
+
+    private void collect(JsonNode node, List<String> path, List<JsonNode> found) {
+        if (node.isArray()) {
+            node.forEach(element -> collect(element, List.of(), found));
+        }
+        boolean article = false;
+        for (Map.Entry<String, JsonNode> member : node.properties()) {
+            JsonNode value = member.getValue();
+            if (!path.isEmpty() && member.getKey().equals(path.get(0))) {
+                if (path.size() > 1) {
+                    collect(value, path.subList(1, path.size()), found);
+                }
+            } else {
+                int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(member.getKey(), value)).length();
+                boolean text = length >= (hasTitle(node) ? 1 : ARTICLE_CHARS) && fields.isTextName(member.getKey());
+                article |= text && path.isEmpty();
+                if (!text) {
+                    collect(value, List.of(), found);
+                }
+            }
+        }
+        if (article) {
+            found.add(node);
+        }
+    }
+
+    static boolean hasTitle(JsonNode node) {
+        return node.has("title") || node.has("headline");
+    }
+}
