@@ -24,7 +24,8 @@ final class DataOptions extends ReadingOptions {
     static final String DATA =
             "A labelled table or JSON (- for standard input), or a folder of articles with labels.csv.";
 
-    private static final Set<Format> LABELLED = Set.of(Format.CSV, Format.TSV, Format.JSONL);
+    private static final Set<Format> LABELLED =
+            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
 
     @Option(
             names = "--kind-column",

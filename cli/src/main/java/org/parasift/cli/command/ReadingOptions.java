@@ -18,8 +18,9 @@ class ReadingOptions implements Serializable {
     @Option(
             names = "--from",
             paramLabel = "FORMAT",
-            description = "text, lines (a text a line), csv, tsv, jsonl (any JSON), html, xml, mhtml or warc (ARC and"
-                    + " WET too); default: by content and suffix. Labelled data is csv, tsv or jsonl.")
+            description =
+                    "text, lines (a text a line), csv, tsv, jsonl (any JSON), xlsx, parquet, html, xml (and feeds), mhtml or warc (ARC and"
+                            + " WET too); default: by content and suffix. Labelled data is a table or JSON.")
     private @Nullable Format from;
 
     @Option(

@@ -22,9 +22,13 @@ public enum Format {
     /** A crawl: the pages of a WARC or ARC file, or the texts of a WET file. */
     WARC(true, ".warc", ".wet", ".arc"),
     /** Articles in XML: TEI, NITF, what text extractors write, and the like. */
-    XML(true, ".xml", ".tei", ".nitf"),
+    XML(true, ".xml", ".tei", ".nitf", ".rss", ".atom"),
     /** A page that a browser saved as one file, or a message. */
-    MHTML(true, ".mhtml", ".mht", ".eml");
+    MHTML(true, ".mhtml", ".mht", ".eml"),
+    /** An Excel workbook; every sheet with a text column is a table. */
+    XLSX(false, ".xlsx", ".xlsm"),
+    /** A Parquet table. */
+    PARQUET(true, ".parquet");
 
     private static final List<String> COMPRESSED = List.of(".gz", ".zst", ".xz", ".br");
 

@@ -24,6 +24,22 @@ public final class DataReaders {
         return JSON.matcher(start).lookingAt();
     }
 
+    /** Returns whether a file with this beginning is Parquet. */
+    public static boolean beginsParquet(byte[] head) {
+        return EncodedInput.begins(head, 'P', 'A', 'R', '1');
+    }
+
+    /** Returns whether a file with this beginning is an Excel workbook. */
+    public static boolean beginsXlsx(byte[] head) {
+        return EncodedInput.begins(head, 'P', 'K', 3, 4)
+                && new String(head, StandardCharsets.ISO_8859_1).contains("xl/");
+    }
+
+    /** Opens a Parquet file or Excel workbook that may expand to {@code ratio} times its size. */
+    public static DataReader openBinary(LookAhead in, RecordOptions options, int ratio) throws IOException {
+        return new BinaryTableReader(in, beginsParquet(in.head()), options, ratio);
+    }
+
     /**
      * The records of a stream.
      *
@@ -31,7 +47,11 @@ public final class DataReaders {
      * @throws MalformedDataException if a table has no header, or if the file is neither a table nor JSON
      */
     public static DataReader open(InputStream in, RecordOptions options, Optional<Boolean> json) throws IOException {
-        ByteWindow window = new ByteWindow(EncodedInput.open(in, options.encoding()));
+        LookAhead ahead = new LookAhead(in, HEAD, true);
+        if (beginsParquet(ahead.head()) || beginsXlsx(ahead.head())) {
+            return openBinary(ahead, options, Decompression.USUAL_RATIO);
+        }
+        ByteWindow window = new ByteWindow(EncodedInput.open(ahead, options.encoding()));
         while (window.size() < HEAD && window.fill()) {}
         byte[] first =
                 Arrays.copyOfRange(window.bytes(), window.start(), window.start() + Math.min(HEAD, window.size()));

@@ -3,9 +3,7 @@ package org.parasift.train.io;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +23,6 @@ public final class TableReader extends DataReader {
 
     private static final int QUOTES_AND_SEPARATOR = 4;
 
-    private static final int SAMPLE_ROWS = 1000;
-    private static final int SAMPLE_BYTES = 1 << 20;
-
     private final TableHeader header;
     private final RowSplitter row;
     private final int longestHeader;
@@ -44,10 +39,7 @@ public final class TableReader extends DataReader {
 
     private TableRow.Header layout;
     private Optional<TableRow> lastRow = Optional.empty();
-    private final Deque<Buffered> ahead = new ArrayDeque<>();
-    private @Nullable Exception failureAhead;
-
-    private record Buffered(DataRecord record, Optional<TableRow> row) {}
+    private final RowSampler sampler = new RowSampler(articles, this::read, () -> lastRow);
 
     /** Reads as far as the header; {@link MalformedDataException} if there is none that names a text. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
@@ -102,42 +94,12 @@ public final class TableReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
-        if (number == 0 && articles.isAmbiguous(names)) {
-            sample();
-        }
-        Buffered buffered = ahead.poll();
-        if (buffered == null && failureAhead instanceof IOException failure) {
-            throw failure;
-        }
-        if (buffered == null && failureAhead instanceof MalformedDataException failure) {
-            throw failure;
-        }
-        DataRecord record = buffered == null ? read() : buffered.record();
-        lastRow = buffered == null ? lastRow : buffered.row();
-        if (record != null) {
-            articles.see(names, record.values(), record.line());
-        }
-        return record;
-    }
-
-    /** Reads ahead to find out whether rows are paragraphs. A failure is thrown when the caller reaches it. */
-    private void sample() {
-        try {
-            for (DataRecord record = read(); record != null; record = read()) {
-                ahead.add(new Buffered(record, lastRow));
-                if (ahead.size() == SAMPLE_ROWS || window.offset(window.start()) > SAMPLE_BYTES) {
-                    break;
-                }
-            }
-        } catch (IOException | MalformedDataException e) {
-            failureAhead = e;
-        }
-        articles.sample(ahead.stream().map(Buffered::record).toList());
+        return sampler.next(names);
     }
 
     @Override
     public Optional<TableRow> row() {
-        return lastRow;
+        return sampler.row();
     }
 
     @Override

@@ -95,6 +95,11 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         return new TableRow(new Header(names, text, ',', "\n", ""), cells, literals, "");
     }
 
+    /** Returns the total length of the values and their separators. */
+    public long size() {
+        return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
+    }
+
     /** Returns a value, or an empty string if the row is too short. */
     public String cell(int column) {
         return column < cells.size() ? cells.get(column) : "";

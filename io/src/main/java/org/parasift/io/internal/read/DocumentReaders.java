@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Decompression;
 import org.parasift.train.io.JsonReader;
 import org.parasift.train.io.LookAhead;
@@ -33,6 +34,12 @@ public final class DocumentReaders {
             case JSONL ->
                 new Records(
                         new JsonReader(in, options.ofRecords(shown, !options.joined()), blank), name, format, options);
+            case XLSX, PARQUET ->
+                new Records(
+                        DataReaders.openBinary(in, options.ofRecords(shown, false), options.largestRatio()),
+                        name,
+                        format,
+                        options);
             case WARC -> new WarcDocuments(in, name, options);
         };
     }

@@ -59,11 +59,17 @@ final class FormatDetector {
 
     /** What a file is that begins so; {@link MalformedDataException} if it is not read or may be several things. */
     static Format detect(byte[] head, String name, ReadOptions options) {
+        if (DataReaders.beginsParquet(head)) {
+            return Format.PARQUET;
+        }
+        if (DataReaders.beginsXlsx(head)) {
+            return Format.XLSX;
+        }
         UnsupportedFormat.refuse(head); // whatever the user says that it is
         if (options.format().isPresent()) {
             return options.format().get();
         }
-        Optional<Format> named = Format.of(name);
+        Optional<Format> named = Format.of(name).filter(format -> format != Format.XLSX && format != Format.PARQUET);
         String start = start(head);
         // Markdown may begin with an element of HTML.
         boolean markdown = MARKDOWN.matcher(name).find();

@@ -77,10 +77,10 @@ final class Records extends DocumentReader {
 
     private void hold(DataRecord record) {
         lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
-        reader.row().filter(row -> !row.source().isEmpty()).ifPresent(row -> {
+        reader.row().ifPresent(row -> {
             heldRows.computeIfAbsent(lastArticle, key -> new LinkedHashMap<>()).put(record.line(), row);
             heldSources.add(row.source());
-            heldBytes += row.source().length();
+            heldBytes += row.size();
         });
     }
 
@@ -118,7 +118,7 @@ final class Records extends DocumentReader {
         Map<Long, TableRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), Map.of());
         List<TableRow> table = new ArrayList<>();
         for (TableRow row : own.values()) {
-            heldBytes -= row.source().length();
+            heldBytes -= row.size();
             table.add(new TableRow(row.header(), row.cells(), row.literals(), heldSources.remove()));
         }
         Map<Long, Integer> indices = new HashMap<>();

@@ -1,0 +1,152 @@
+package org.parasift.io.internal.binary;
+
+import io.airlift.compress.lz4.Lz4Decompressor;
+import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.zstd.ZstdDecompressor;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32;
+import java.util.zip.GZIPInputStream;
+import org.apache.parquet.bytes.BytesInput;
+import org.apache.parquet.column.Encoding;
+import org.apache.parquet.column.page.DataPage;
+import org.apache.parquet.column.page.DataPageV1;
+import org.apache.parquet.column.page.DataPageV2;
+import org.apache.parquet.column.page.DictionaryPage;
+import org.apache.parquet.column.page.PageReader;
+import org.apache.parquet.format.ColumnMetaData;
+import org.apache.parquet.format.PageHeader;
+import org.apache.parquet.format.Util;
+import org.brotli.dec.BrotliInputStream;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and decompresses the pages of one column chunk, one at a time. */
+final class ParquetPages implements PageReader {
+    private final FileChannel file;
+    private final ColumnMetaData column;
+    private final LongConsumer reserve;
+    private long position;
+    private long values;
+
+    /** {@code reserve} is told the size of each page before it is allocated, and throws if that is too much. */
+    ParquetPages(FileChannel file, ColumnMetaData column, LongConsumer reserve) {
+        this.file = file;
+        this.column = column;
+        this.reserve = reserve;
+        long dictionary = column.getDictionary_page_offset();
+        position = dictionary > 0 ? Math.min(dictionary, column.getData_page_offset()) : column.getData_page_offset();
+    }
+
+    @Override
+    public long getTotalValueCount() {
+        return column.getNum_values();
+    }
+
+    @Override
+    public @Nullable DictionaryPage readDictionaryPage() {
+        try {
+            PageHeader header = header();
+            var dictionary = header.getDictionary_page_header();
+            if (dictionary == null) {
+                return null;
+            }
+            reserve.accept(dictionary.getNum_values());
+            return new DictionaryPage(
+                    decompress(body(header), 0, header),
+                    dictionary.getNum_values(),
+                    encoding(dictionary.getEncoding()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public @Nullable DataPage readPage() {
+        try {
+            while (values < column.getNum_values()) {
+                PageHeader header = header();
+                byte[] body = body(header);
+                var v1 = header.getData_page_header();
+                var v2 = header.getData_page_header_v2();
+                if (v1 != null) {
+                    values += v1.getNum_values();
+                    return new DataPageV1(
+                            decompress(body, 0, header),
+                            v1.getNum_values(),
+                            header.getUncompressed_page_size(),
+                            null,
+                            encoding(v1.getRepetition_level_encoding()),
+                            encoding(v1.getDefinition_level_encoding()),
+                            encoding(v1.getEncoding()));
+                }
+                if (v2 != null) {
+                    values += v2.getNum_values();
+                    int repetition = v2.getRepetition_levels_byte_length();
+                    int levels = repetition + v2.getDefinition_levels_byte_length();
+                    return DataPageV2.uncompressed(
+                            v2.getNum_rows(),
+                            v2.getNum_nulls(),
+                            v2.getNum_values(),
+                            BytesInput.from(body, 0, repetition),
+                            BytesInput.from(body, repetition, levels - repetition),
+                            encoding(v2.getEncoding()),
+                            v2.isIs_compressed()
+                                    ? decompress(body, levels, header)
+                                    : BytesInput.from(body, levels, body.length - levels),
+                            null);
+                }
+            }
+            return null;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private PageHeader header() throws IOException {
+        return Util.readPageHeader(Channels.newInputStream(file.position(position)));
+    }
+
+    private byte[] body(PageHeader header) throws IOException {
+        reserve.accept(Math.max(header.getCompressed_page_size(), header.getUncompressed_page_size()));
+        byte[] body = Channels.newInputStream(file).readNBytes(header.getCompressed_page_size());
+        position = file.position();
+        CRC32 sum = new CRC32();
+        sum.update(body);
+        if (header.isSetCrc() && header.getCrc() != (int) sum.getValue()) {
+            throw new IOException("a damaged Parquet page (wrong checksum)");
+        }
+        return body;
+    }
+
+    private BytesInput decompress(byte[] body, int from, PageHeader header) throws IOException {
+        int length = body.length - from;
+        byte[] out = new byte[header.getUncompressed_page_size() - from];
+        InputStream in = new ByteArrayInputStream(body, from, length);
+        int size = length == 0
+                ? 0
+                : switch (column.getCodec()) {
+                    case UNCOMPRESSED -> in.readNBytes(out, 0, out.length);
+                    case GZIP -> new GZIPInputStream(in).readNBytes(out, 0, out.length);
+                    case BROTLI -> new BrotliInputStream(in).readNBytes(out, 0, out.length);
+                    case SNAPPY -> new SnappyDecompressor().decompress(body, from, length, out, 0, out.length);
+                    case ZSTD -> new ZstdDecompressor().decompress(body, from, length, out, 0, out.length);
+                    case LZ4_RAW -> new Lz4Decompressor().decompress(body, from, length, out, 0, out.length);
+                    default ->
+                        throw new IOException("Parquet compressed with " + column.getCodec()
+                                + " (expected Snappy, gzip, zstd, Brotli or LZ4_RAW)");
+                };
+        if (size != out.length) {
+            throw new IOException("a damaged Parquet page (wrong size)");
+        }
+        return BytesInput.from(out);
+    }
+
+    private static Encoding encoding(org.apache.parquet.format.Encoding stored) {
+        return Encoding.valueOf(stored.name());
+    }
+}

@@ -1,0 +1,30 @@
+"""Regenerates the files in this folder. Requires pyarrow and openpyxl."""
+import datetime
+import decimal
+
+import openpyxl
+import pyarrow as pa
+import pyarrow.parquet as pq
+
+table = pa.table({
+    "id": [1234567890123456789, 2],
+    "text": ["Talks in Malmö.\nAdvert", None],
+    "time": pa.array([datetime.datetime(2031, 3, 1, 12, 0, 0, 123456), None], pa.timestamp("us", "UTC")),
+    "day": [datetime.date(2031, 3, 1), None],
+    "tags": [["a", "b"], []],
+    "meta": [{"score": 0.1, "paid": True}, None],
+    "price": [decimal.Decimal("1.50"), None],
+})
+codecs = {"id": "none", "text": "snappy", "time": "gzip", "day": "zstd", "tags.list.element": "brotli", "price": "lz4"}
+pq.write_table(table, "v1.parquet", compression=codecs, store_schema=False, row_group_size=1)
+pq.write_table(table, "v2.parquet", compression="zstd", store_schema=False, data_page_version="2.0", use_dictionary=False)
+pq.write_table(pa.table({"text": ["a" * 20_000_000]}), "large.parquet", compression="zstd", write_statistics=False)
+
+book = openpyxl.Workbook()
+for row in ["Export"], [], ["id", "text", "day"], ["007", "Talks in Malmö.\nAdvert", datetime.date(2031, 3, 1)], [8]:
+    book.active.append(row)
+book.create_sheet("Notes").append(["Collected in March"])
+more = book.create_sheet("More")
+for row in ["text", "id"], ["More talks.", 9.5]:
+    more.append(row)
+book.save("sheets.xlsx")
