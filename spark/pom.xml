@@ -35,6 +35,19 @@
           <groupId>org.tribuo</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+        <exclusion>
+          <groupId>ml.dmlc</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <!-- Spark provides these. -->
+        <exclusion>
+          <groupId>org.apache.parquet</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
       </exclusions>
     </dependency>
     <dependency>
@@ -107,6 +120,10 @@
                   <include>org.brotli:dec</include>
                   <include>io.airlift:aircompressor</include>
                   <include>org.tukaani:xz</include>
+                  <include>org.apache.james:apache-mime4j-core</include>
+                  <include>org.dhatim:fastexcel-reader</include>
+                  <include>com.fasterxml:aalto-xml</include>
+                  <include>org.codehaus.woodstox:stax2-api</include>
                 </includes>
               </artifactSet>
               <filters>
@@ -117,6 +134,8 @@
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <!-- The xlsx parser must not become the default XML parser of the cluster. -->
+                    <exclude>META-INF/services/javax.xml.*</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -1,14 +1,14 @@
 package org.parasift.spark;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
-import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.spark.SparkConf;
-import org.apache.spark.sql.classic.SparkSession;
+import org.apache.spark.sql.SparkSession;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.cli.Main;
 import org.parasift.cli.Parasift;
@@ -21,8 +21,10 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Judges a corpus from files to files, on a cluster or on this machine. */
 @Command(
@@ -88,6 +90,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
     @Option(names = "--resume", description = "Continue a run that was interrupted.")
     private boolean resume;
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     private ClassifyCorpus(Console console) {
         this.console = console;
     }
@@ -109,13 +114,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Model read = model.read(console);
-        articles.readFor(read);
-        if (siteMemory) {
-            SiteLines.requireUse(read);
-        }
-        // This is the classic SparkSession: the general one looks for it by Scala's reflection, which takes a second to
-        // start.
+        requireVersion(org.apache.spark.package$.MODULE$.SPARK_VERSION());
         boolean own = SparkSession.getDefaultSession().isEmpty();
         SparkSession spark =
                 SparkSession.builder().config(local(new SparkConf())).getOrCreate();
@@ -124,6 +123,16 @@ public final class ClassifyCorpus implements Callable<Integer> {
             spark.conf().set("spark.sql.caseSensitive", "true");
             // Spark has no type for times as pandas writes them into Parquet, but takes them as numbers.
             spark.conf().set("spark.sql.legacy.parquet.nanosAsLong", "true");
+            // The default, INT96, loses the time zone flag and overflows in other readers.
+            spark.conf().set("spark.sql.parquet.outputTimestampType", "TIMESTAMP_MICROS");
+            // A Path would collapse the slashes of hdfs://host, so use the option as it was typed.
+            List<String> typed =
+                    Objects.requireNonNull(spec).findOption("--model").stringValues();
+            Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
+            articles.readFor(read);
+            if (siteMemory) {
+                SiteLines.requireUse(read);
+            }
             return run(spark, read);
         } finally {
             if (own) {
@@ -151,7 +160,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
         String command = (articles.readOptions() + " " + partSize + " " + siteMemory + " " + to + " "
-                        + ModelOption.fingerprint(read) + " " + checksum(files))
+                        + ModelOption.fingerprint(read) + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
             console.say("done      before; there is nothing to resume in " + out);
@@ -173,9 +182,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
         return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;
     }
 
-    private static String checksum(List<CorpusFile> files) {
-        CRC32C sum = new CRC32C();
-        sum.update(files.toString().getBytes(StandardCharsets.UTF_8));
-        return Long.toHexString(sum.getValue());
+    static void requireVersion(String version) throws IOException {
+        if (version.matches("[0-3]\\..*")) {
+            throw new IOException("Spark " + version + " is not supported (expected Spark 4 with Scala 2.13)");
+        }
     }
 }

@@ -1,19 +1,31 @@
 package org.parasift.spark;
 
+import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Serializable;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
+import org.apache.hadoop.fs.FileUtil;
+import org.apache.hadoop.fs.LocalFileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.RemoteIterator;
+import org.apache.hadoop.util.functional.RemoteIterators;
 import org.parasift.io.Documents;
+import org.parasift.io.document.Format;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Notices;
 
 /**
@@ -25,6 +37,8 @@ import org.parasift.train.io.Notices;
  * @param changed when, in milliseconds
  */
 record CorpusFile(String name, String folder, long length, long changed) implements Serializable {
+    private static final Set<String> OBJECT_STORES = Set.of("s3", "s3a", "gs", "oss");
+
     /**
      * The files that some names stand for, sorted.
      *
@@ -45,9 +59,9 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             }
             for (FileStatus status : matching) {
                 if (status.isDirectory()) {
-                    addFolder(system, status, status.getPath(), notices, found);
+                    addFolder(system, status.getPath(), folderName(status.getPath()), notices, found);
                 } else {
-                    found.add(of(status, status.getPath().getParent()));
+                    found.add(of(status, folderName(status.getPath().getParent())));
                 }
             }
         }
@@ -59,24 +73,38 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return found;
     }
 
-    private static void addFolder(
-            FileSystem system, FileStatus folder, Path input, Notices notices, List<CorpusFile> found)
+    /** Object stores list a whole tree in one request per thousand files; file systems are faster folder by folder. */
+    private static void addFolder(FileSystem system, Path folder, String input, Notices notices, List<CorpusFile> found)
             throws IOException {
-        FileStatus[] inside = system.listStatus(folder.getPath());
-        Arrays.sort(inside);
-        for (FileStatus status : inside) {
-            String name = status.getPath().getName();
-            if (isIgnored(name)) {
+        boolean flat = OBJECT_STORES.contains(String.valueOf(system.getUri().getScheme()));
+        RemoteIterator<? extends FileStatus> entries = flat
+                ? system.listFiles(folder, true)
+                : system instanceof LocalFileSystem ? local(system, folder) : system.listStatusIterator(folder);
+        while (entries.hasNext()) {
+            FileStatus status = entries.next();
+            String name = name(status.getPath());
+            if (Stream.of(name.substring(input.length()).split("/", -1)).anyMatch(CorpusFile::isIgnored)) {
                 continue;
             }
             if (status.isDirectory()) {
-                addFolder(system, status, input, notices, found);
-            } else if (isParquet(name) || Documents.mayHoldRecords(name)) {
+                addFolder(system, status.getPath(), input, notices, found);
+            } else if (Documents.mayHoldRecords(status.getPath().getName())) {
                 found.add(of(status, input));
             } else {
-                notices.skip("a file of another kind", "; name such files to read them", name(status.getPath()));
+                notices.skip("a file of another kind", "; name such files to read them", name);
             }
         }
+    }
+
+    /** Hadoop's local listing holds about a kilobyte per entry at once; this one holds only the names. */
+    private static RemoteIterator<FileStatus> local(FileSystem system, Path folder) throws IOException {
+        Iterator<String> names = Stream.of(FileUtil.list(new File(name(folder))))
+                .filter(name -> !isIgnored(name))
+                .sorted()
+                .iterator();
+        return RemoteIterators.mappingRemoteIterator(
+                RemoteIterators.remoteIteratorFromIterator(names),
+                name -> system.getFileStatus(new Path(folder, new Path(null, null, name))));
     }
 
     /** As Spark does: {@code _SUCCESS} and the like stand beside data, {@code _day=1} is a folder of it. */
@@ -86,13 +114,13 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 || Documents.isIgnored(name);
     }
 
-    private static CorpusFile of(FileStatus status, Path input) {
-        String folder = name(input);
-        return new CorpusFile(
-                name(status.getPath()),
-                folder.endsWith("/") ? folder : folder + "/",
-                status.getLen(),
-                status.getModificationTime());
+    private static CorpusFile of(FileStatus status, String input) {
+        return new CorpusFile(name(status.getPath()), input, status.getLen(), status.getModificationTime());
+    }
+
+    private static String folderName(Path folder) {
+        String name = name(folder);
+        return name.endsWith("/") ? name : name + "/";
     }
 
     /** What a file or folder is called. */
@@ -100,11 +128,43 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return "file".equals(path.toUri().getScheme()) ? path.toUri().getPath() : path.toString();
     }
 
-    private static boolean isParquet(String name) {
-        return name.toLowerCase(Locale.ROOT).endsWith(".parquet");
+    /**
+     * Returns whether a corpus is Parquet. The first file without a suffix, as Hive writes them, is opened and stands for
+     * all such files.
+     *
+     * @throws InputException if only some files are Parquet
+     */
+    static boolean areParquet(List<CorpusFile> files, Configuration configuration) throws IOException {
+        Optional<CorpusFile> bare = files.stream()
+                .filter(file -> file.length > 0 && Format.of(file.name).isEmpty())
+                .findFirst();
+        boolean bareAreParquet = false;
+        if (bare.isPresent()) {
+            Path path = SliceReader.path(bare.get().name);
+            try (InputStream in = path.getFileSystem(configuration).open(path)) {
+                bareAreParquet = DataReaders.beginsParquet(in.readNBytes(4));
+            }
+        }
+        int parquet = 0;
+        for (CorpusFile file : files) {
+            parquet += Format.of(file.name).map(Format.PARQUET::equals).orElse(bareAreParquet) ? 1 : 0;
+        }
+        if (parquet > 0 && parquet < files.size()) {
+            throw new InputException(
+                    files.get(0).name, 0, "Parquet among files of other kinds", "a separate run for each");
+        }
+        return parquet > 0;
     }
 
-    boolean isParquet() {
-        return isParquet(name);
+    /** Returns the checksum of {@code files.toString()} without building that string. */
+    static String checksum(List<CorpusFile> files) {
+        CRC32C sum = new CRC32C();
+        String before = "[";
+        for (CorpusFile file : files) {
+            sum.update((before + file).getBytes(StandardCharsets.UTF_8));
+            before = ", ";
+        }
+        sum.update(']');
+        return Long.toHexString(sum.getValue());
     }
 }

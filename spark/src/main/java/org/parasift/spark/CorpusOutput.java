@@ -6,14 +6,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.util.functional.FutureIO;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.train.corpus.InputException;
@@ -38,7 +46,9 @@ final class CorpusOutput {
     private static final String MODEL = "_model.psm";
 
     /** The number of a partition, that of a piece of it, and the suffix. */
-    private static final Pattern PART = Pattern.compile("part-([0-9]+)-.*-c([0-9]+)(\\..*)");
+    private static final Pattern PART = Pattern.compile("part-([0-9]+)-[0-9a-f-]{36}-c([0-9]+)(?:-[^.]*)?(\\..*)");
+
+    private static final int RENAME_THREADS = 16;
 
     private final Path folder;
     private final FileSystem files;
@@ -91,7 +101,7 @@ final class CorpusOutput {
                     folder.toString(),
                     0,
                     "what a run with other inputs, options or model has left",
-                    "the same, or another folder");
+                    "the same and the same Parasift version, or another folder");
         }
     }
 
@@ -150,21 +160,66 @@ final class CorpusOutput {
             return;
         }
         write(new Path(work, COUNTS), counts);
-        for (FileStatus file : files.listStatus(work)) {
-            Matcher part = PART.matcher(file.getPath().getName());
+        Map<Path, Path> moves = new LinkedHashMap<>();
+        for (Path file : dataFiles(work)) {
+            Matcher part = PART.matcher(file.getName());
+            String relative = file.toUri()
+                    .getPath()
+                    .substring(files.makeQualified(work).toUri().getPath().length());
+            String name = "part-batch" + batch + relative.replace('/', '-');
             if (part.matches()) {
-                int number = first + Integer.parseInt(part.group(1));
                 String piece = part.group(2).equals("000") ? "" : "-" + part.group(2);
-                Path place = new Path(
-                        folder, String.format(Locale.ROOT, "part-%s%05d%s%s", prefix, number, piece, part.group(3)));
-                rename(file.getPath(), place);
+                name = String.format(
+                        Locale.ROOT,
+                        "part-%s%05d%s%s",
+                        prefix,
+                        first + Integer.parseInt(part.group(1)),
+                        piece,
+                        part.group(3));
+            }
+            // JSONL is written by the text source, which chooses its own suffix.
+            Path other = moves.put(new Path(folder, name.replace(".txt", ".json")), file);
+            if (other != null) {
+                throw new IOException(file + " and " + other + ": two files for one partition; both were kept");
             }
         }
+        renameAll(moves);
         write(done(batch), counts);
-        files.delete(work, true);
     }
 
-    /** All batches have their places. */
+    /** Lists every file that Spark would read as data, whatever the committer has called it. */
+    private List<Path> dataFiles(Path directory) throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (FileStatus entry :
+                files.listStatus(directory, path -> !path.getName().matches("[_.].*"))) {
+            found.addAll(entry.isDirectory() ? dataFiles(entry.getPath()) : List.of(entry.getPath()));
+        }
+        return found;
+    }
+
+    /** Object stores rename by copying, so this runs in parallel. */
+    private void renameAll(Map<Path, Path> sourcesByTarget) throws IOException {
+        ExecutorService threads = Executors.newFixedThreadPool(RENAME_THREADS);
+        try {
+            List<Future<?>> renames = new ArrayList<>();
+            sourcesByTarget.forEach((to, from) -> renames.add(threads.submit(() -> {
+                rename(from, to);
+                return to;
+            })));
+            for (Future<?> rename : renames) {
+                FutureIO.awaitFuture(rename);
+            }
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** Returns the folder as a pattern for Spark's readers. */
+    String pattern() {
+        return SliceReader.pattern(CorpusFile.name(files.makeQualified(folder)));
+    }
+
+    /** Marks the run as successful and deletes its work files. Call this only after verifying the record count. */
     void complete(String command) throws IOException {
         write(new Path(folder, SUCCESS), command);
         files.delete(new Path(folder, "_parasift"), true);

@@ -3,11 +3,9 @@ package org.parasift.spark;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.hadoop.mapreduce.lib.input.LineRecordReader;
@@ -19,11 +17,10 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SaveMode;
-import org.apache.spark.sql.catalyst.CatalystTypeConverters;
-import org.apache.spark.sql.catalyst.InternalRow;
-import org.apache.spark.sql.classic.SparkSession;
+import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
@@ -31,18 +28,13 @@ import org.parasift.classify.Model;
 import org.parasift.features.LineMemory;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.train.corpus.InputException;
-import scala.Function1;
 
 /** Judges a corpus batch by batch, from the driver. */
 final class CorpusRun {
     /** So many slices a core are in a batch: few enough that little is lost, enough that few jobs are needed. */
     private static final int SLICES_A_CORE = 8;
 
-    /** The tasks of the next batch fill the cores that the last ones of a batch leave free. */
-    private static final int BATCHES_AT_A_TIME = 2;
-
-    private static final String PLAN = "parasift spark 1";
+    private static final String PLAN = "parasift spark 2";
 
     private final SparkSession spark;
     private final JavaSparkContext context;
@@ -84,16 +76,11 @@ final class CorpusRun {
      * @param command what must be the same for that: inputs, options and model, on one line
      */
     TaskReport run(List<CorpusFile> files, long size, boolean siteMemory, String command) throws IOException {
-        boolean parquet = files.get(0).isParquet();
-        if (files.stream().anyMatch(file -> file.isParquet() != parquet)) {
-            throw new InputException(
-                    files.get(0).name(), 0, "Parquet among files of other kinds", "a run for each of both");
-        }
-        boolean lines = options.format().orElse(Format.JSONL) == Format.JSONL;
+        boolean parquet = CorpusFile.areParquet(files, context.hadoopConfiguration());
+        boolean lines = !parquet && options.format().orElse(Format.JSONL) == Format.JSONL;
+        Map<String, List<Slice>> cuts = lines ? LineCuts.cut(files, size, reader, context) : Map.of();
         List<Slice> slices = Slice.of(
-                files,
-                size,
-                file -> lines ? LineCuts.cut(file, size, reader, context) : List.of(Slice.whole(List.of(file.name()))));
+                files, size, file -> cuts.getOrDefault(file.name(), List.of(Slice.whole(List.of(file.name())))));
         ParquetCorpus tables = parquet ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
         String[] plan = plan(command, slices, tables);
         int many = Integer.parseInt(plan[2]);
@@ -101,30 +88,28 @@ final class CorpusRun {
         if (siteMemory) {
             model = SharedModel.of(remembering(slices, columns, tables), spark);
         }
-        ExecutorService threads = Executors.newFixedThreadPool(BATCHES_AT_A_TIME);
-        try {
-            List<Future<TaskReport>> batches = new ArrayList<>();
-            for (int first = 0; first < slices.size(); first += many) {
-                int from = first;
-                List<Slice> batch = List.copyOf(slices.subList(from, Math.min(slices.size(), from + many)));
-                batches.add(threads.submit(() -> batch(from / many, from, batch, columns, tables)));
-            }
-            TaskReport all = new TaskReport();
-            for (Future<TaskReport> batch : batches) {
-                all.add(batch.get());
-            }
-            output.complete(command);
-            return all;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof InputException wrong) {
-                throw wrong;
-            }
-            throw new IOException(String.valueOf(e.getCause()), e.getCause());
-        } finally {
-            threads.shutdownNow();
+        List<Callable<TaskReport>> batches = new ArrayList<>();
+        for (int first = 0; first < slices.size(); first += many) {
+            int from = first;
+            List<Slice> batch = List.copyOf(slices.subList(from, Math.min(slices.size(), from + many)));
+            batches.add(() -> batch(from / many, from, batch, columns, tables));
+        }
+        TaskReport all = new TaskReport();
+        Batches.run(batches, many, context::defaultParallelism).forEach(all::add);
+        verify(all.records);
+        output.complete(command);
+        return all;
+    }
+
+    private void verify(long expected) throws IOException {
+        long found = spark.read()
+                .schema(new StructType().add("value", DataTypes.StringType))
+                .format(source())
+                .load(output.pattern())
+                .count();
+        if (found != expected) {
+            throw new IOException(output + ": " + found + " records in the output (expected " + expected
+                    + "); nothing was deleted. Check the output committer and run again into a new folder");
         }
     }
 
@@ -184,22 +169,24 @@ final class CorpusRun {
     /** Writes the rows of a batch and returns what its tasks have reported. */
     private List<TaskReport> write(int batch, Function<CollectionAccumulator<TaskReport>, Dataset<Row>> rows) {
         CollectionAccumulator<TaskReport> reports = reports();
-        rows.apply(reports)
+        Dataset<Row> table = rows.apply(reports);
+        (format.equals("json") ? JsonLines.of(table) : table)
                 .write()
                 .mode(SaveMode.Overwrite)
-                .format(format)
+                .format(source())
                 .save(output.work(batch).toString());
         return reports.value();
     }
 
+    private String source() {
+        return format.equals("json") ? "text" : format;
+    }
+
     /** The records of files that are read as on the command line. */
     private Dataset<Row> rows(List<Slice> slices, StructType members, CollectionAccumulator<TaskReport> reports) {
-        // createDataFrame() generates code for this and starts Scala's reflection, for which the first tasks wait.
-        Function1<Object, Object> internal = CatalystTypeConverters.createToCatalystConverter(RecordRows.COLUMNS);
-        JavaRDD<InternalRow> judged = context.parallelize(slices, slices.size())
-                .flatMap(new RecordRows(reader, model, reports))
-                .map(row -> (InternalRow) internal.apply(row));
-        Dataset<Row> records = spark.internalCreateDataFrame(judged.rdd(), RecordRows.COLUMNS, false);
+        Dataset<Row> records = spark.createDataFrame(
+                context.parallelize(slices, slices.size()).flatMap(new RecordRows(reader, model, reports)),
+                RecordRows.COLUMNS);
         if (members.length() > 0) {
             records = records.withColumn("members", functions.from_json(functions.col("members"), members));
         }
@@ -214,14 +201,14 @@ final class CorpusRun {
 
     /** The columns that members of JSON objects and those of tables need. All objects are read for it, and one row a table. */
     private StructType members(List<Slice> slices) {
+        JavaRDD<String> members = context.parallelize(slices, slices.size()).flatMap(new Members(reader));
         StructType found = typesOfLines(slices).orElseGet(() -> {
-            JavaRDD<String> members = context.parallelize(slices, slices.size()).flatMap(new Members(reader));
             return spark.read()
                     .json(spark.createDataset(members.rdd(), Encoders.STRING()))
                     .schema();
         });
         StructType others = new StructType();
-        for (var column : found.fields()) {
+        for (var column : ExactNumbers.preserve(found, members).fields()) {
             others = ArticleJudge.replaces(options, column.name()) ? others : others.add(column);
         }
         return others;

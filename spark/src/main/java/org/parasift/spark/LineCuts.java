@@ -1,5 +1,7 @@
 package org.parasift.spark;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
@@ -7,7 +9,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.api.java.function.Function;
 
@@ -21,6 +28,8 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     /** A longer line is none to cut before. */
     private static final int LONGEST = 1 << 22;
 
+    private static final int MOST_TASKS = 10_000;
+    private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|xz|br)$");
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
     private final SliceReader reader;
@@ -30,6 +39,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     }
 
     /** Bytes of a file. */
+    @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
     record Stretch(String file, long from, long to) implements Serializable {}
 
     /**
@@ -38,20 +48,50 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
      * @param start where the first line begins that begins in it; -1 if there is none, or it is no whole object
      * @param lines how many lines end in it
      */
+    @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
     record Found(long start, long lines) implements Serializable {}
 
-    /** The slices of a file, each about so many bytes; one if it cannot be cut. */
-    static List<Slice> cut(CorpusFile file, long size, SliceReader reader, JavaSparkContext context) {
-        List<Stretch> stretches = new ArrayList<>();
-        for (long from = 0; from < file.length(); from += size) {
-            stretches.add(new Stretch(file.name(), from, Math.min(file.length(), from + size)));
-        }
+    /** Returns the slices of every large file that can be cut. Runs at most two jobs for any number of files. */
+    static Map<String, List<Slice>> cut(
+            List<CorpusFile> files, long size, SliceReader reader, JavaSparkContext context) {
+        List<CorpusFile> large = files.stream()
+                .filter(file ->
+                        file.length() > size && !COMPRESSED.matcher(file.name()).find())
+                .toList();
         LineCuts cuts = new LineCuts(reader);
-        boolean lines =
-                context.parallelize(stretches.subList(0, 1), 1).map(cuts).first().start == 0;
-        List<Found> found = lines
-                ? context.parallelize(stretches, stretches.size()).map(cuts).collect()
-                : List.of();
+        List<Found> heads = cuts.run(
+                large.stream().map(file -> new Stretch(file.name(), 0, 1)).toList(), context);
+        List<CorpusFile> jsonl = IntStream.range(0, large.size())
+                .filter(i -> heads.get(i).start == 0)
+                .mapToObj(large::get)
+                .toList();
+        List<Found> found = cuts.run(
+                jsonl.stream().flatMap(file -> stretches(file, size).stream()).toList(), context);
+        Map<String, List<Slice>> slices = new HashMap<>();
+        int first = 0;
+        for (CorpusFile file : jsonl) {
+            List<Stretch> own = stretches(file, size);
+            slices.put(file.name(), slices(file, own, found.subList(first, first + own.size())));
+            first += own.size();
+        }
+        return slices;
+    }
+
+    private List<Found> run(List<Stretch> stretches, JavaSparkContext context) {
+        return stretches.isEmpty()
+                ? List.of()
+                : context.parallelize(stretches, Math.min(stretches.size(), MOST_TASKS))
+                        .map(this)
+                        .collect();
+    }
+
+    private static List<Stretch> stretches(CorpusFile file, long size) {
+        return LongStream.iterate(0, from -> from < file.length(), from -> from + size)
+                .mapToObj(from -> new Stretch(file.name(), from, Math.min(file.length(), from + size)))
+                .toList();
+    }
+
+    private static List<Slice> slices(CorpusFile file, List<Stretch> stretches, List<Found> found) {
         List<Slice> slices = new ArrayList<>();
         long from = 0;
         long firstLine = 1;

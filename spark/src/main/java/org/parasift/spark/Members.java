@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;
+import java.util.List;
 import java.util.NoSuchElementException;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +45,9 @@ final class Members implements FlatMapFunction<Slice, String> {
                 open = documents;
                 Document document = documents.hasNext() ? documents.next() : null;
                 ahead = document == null ? null : RecordRows.members(document);
-                boolean last =
-                        document instanceof Document.Text text && text.origin().format() != Format.JSONL;
+                boolean last = document instanceof Document.Text text
+                        && !List.of(Format.JSONL, Format.XLSX)
+                                .contains(text.origin().format());
                 if (document == null || last) {
                     close(documents);
                 }

@@ -2,7 +2,6 @@ package org.parasift.spark;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.UUID;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.ml.Transformer;
@@ -13,10 +12,10 @@ import org.apache.spark.ml.util.DefaultParamsWritable;
 import org.apache.spark.ml.util.MLReader;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
-import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 
 /**
@@ -84,7 +83,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
-    /** Takes this model, a file on the driver. */
+    /** Sets the model: a file on the driver, or any Hadoop path. */
     public ParagraphTransformer setModel(String file) {
         set(model, file);
         return this;
@@ -92,15 +91,15 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
 
     @Override
     public Dataset<Row> transform(Dataset<?> texts) {
-        Broadcast<SharedModel> shared = SharedModel.of(readModel(), texts.sparkSession());
+        Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), texts.sparkSession());
         return texts.withColumn(
                 getOrDefault(outputCol), SqlFunctions.judging(shared).apply(functions.col(getOrDefault(inputCol))));
     }
 
-    private Model readModel() {
+    private Model readModel(SparkSession spark) {
         String file = getOrDefault(model);
         try {
-            return file.isEmpty() ? ParagraphClassifier.builtIn().model() : ModelFile.read(Path.of(file));
+            return file.isEmpty() ? ParagraphClassifier.builtIn().model() : SharedModel.read(file, spark);
         } catch (IOException e) {
             throw new UncheckedIOException(file, e);
         }

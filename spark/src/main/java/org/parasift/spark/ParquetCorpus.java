@@ -34,6 +34,9 @@ final class ParquetCorpus {
     /** The end of a file is read so fast that more tasks would bring nothing. */
     private static final int MOST_TASKS = 64;
 
+    /** Bounds the footers that the driver holds at once. */
+    private static final int FOOTERS_PER_JOB = 20_000;
+
     private final SparkSession spark;
     private final ReadOptions options;
     private final Folders folders;
@@ -55,10 +58,16 @@ final class ParquetCorpus {
         this.folders = folders;
         List<String> files = files(slices).toList();
         Map<String, ParquetColumns.Kind> kinds = new HashMap<>();
-        for (ParquetFooter footer : JavaSparkContext.fromSparkContext(spark.sparkContext())
-                .parallelize(files, Math.min(files.size(), MOST_TASKS))
-                .map(reader::footer)
-                .collect()) {
+        List<ParquetFooter> footers = List.of();
+        for (int i = 0; i < files.size(); i++) {
+            if (i % FOOTERS_PER_JOB == 0) {
+                List<String> some = List.copyOf(files.subList(i, Math.min(files.size(), i + FOOTERS_PER_JOB)));
+                footers = JavaSparkContext.fromSparkContext(spark.sparkContext())
+                        .parallelize(some, Math.min(some.size(), MOST_TASKS))
+                        .map(reader::footer)
+                        .collect();
+            }
+            ParquetFooter footer = footers.get(i % FOOTERS_PER_JOB);
             if (!footer.wrong().isEmpty()) {
                 damaged.put(footer.file(), footer.wrong());
                 continue;
@@ -69,13 +78,17 @@ final class ParquetCorpus {
                         (id, known) -> known == null
                                 ? new ParquetColumns.Kind(columns(footer.file()), footer.values(), footer.large())
                                 : known.with(footer));
-                own.put(footer.file(), kind.columns());
+                own.put(files.get(i), kind.columns());
             } catch (Exception e) { // Scala does not declare what it throws
                 damaged.put(footer.file(), footer.file() + ": Spark cannot read its columns (" + e.getMessage() + ")");
             }
         }
         if (own.isEmpty()) {
-            throw new InputException(files.get(0), 0, "no whole Parquet file", "at least one");
+            throw new InputException(
+                    files.get(0),
+                    0,
+                    damaged.getOrDefault(files.get(0), "").replace(files.get(0) + ": ", ""),
+                    "at least one readable file");
         }
         this.columns = folders.with(ParquetColumns.of(List.copyOf(kinds.values())));
     }

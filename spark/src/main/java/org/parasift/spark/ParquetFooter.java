@@ -1,5 +1,7 @@
 package org.parasift.spark;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import org.apache.parquet.column.statistics.Statistics;
 import org.apache.parquet.hadoop.ParquetFileReader;
 import org.apache.parquet.hadoop.metadata.BlockMetaData;
 import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
+import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
 import org.apache.parquet.hadoop.util.HadoopInputFile;
 import org.apache.parquet.schema.LogicalTypeAnnotation.UnknownLogicalTypeAnnotation;
@@ -29,6 +32,7 @@ import org.apache.parquet.schema.Type;
  * @param large the columns with whole numbers that no {@code double} may hold
  * @param wrong why the file cannot be read; empty if it can
  */
+@DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
 record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSet<String> large, String wrong)
         implements Serializable {
     /** All whole numbers up to here are a {@code double}, too. */
@@ -45,6 +49,12 @@ record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSe
             TreeSet<String> large = new TreeSet<>();
             for (BlockMetaData block : reader.getFooter().getBlocks()) {
                 for (ColumnChunkMetaData column : block.getColumns()) {
+                    if (!isInstalled(column.getCodec(), configuration)) {
+                        return failed(
+                                file,
+                                "compressed with " + column.getCodec()
+                                        + ", for which Spark has no codec (expected Snappy, gzip, zstd or LZ4)");
+                    }
                     String name = column.getPath().toArray()[0];
                     int field = schema.getFieldIndex(name);
                     values.set(field, values.get(field) + values(column, schema.getType(field)));
@@ -71,11 +81,15 @@ record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSe
 
     /** Of a file that cannot be read. */
     static ParquetFooter damaged(String file, Exception reason) {
-        return new ParquetFooter(
-                file,
-                "",
-                new ArrayList<>(),
-                new TreeSet<>(),
-                file + ": no whole Parquet file (" + reason.getMessage() + ")");
+        return failed(file, "no whole Parquet file (" + reason.getMessage() + ")");
+    }
+
+    private static ParquetFooter failed(String file, String reason) {
+        return new ParquetFooter(file, "", new ArrayList<>(), new TreeSet<>(), file + ": " + reason);
+    }
+
+    private static boolean isInstalled(CompressionCodecName codec, Configuration configuration) {
+        String type = codec.getHadoopCompressionCodecClassName();
+        return type == null || configuration.getClassByNameOrNull(type) != null;
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.spark;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Iterator;
+import java.util.List;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
@@ -12,7 +13,9 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.TableRow;
 
 /** Makes a row of every record of a slice: what it is called, its text, its other members as JSON, and the verdicts. */
 final class RecordRows implements FlatMapFunction<Slice, Row> {
@@ -67,7 +70,14 @@ final class RecordRows implements FlatMapFunction<Slice, Row> {
     /** The object that a record is; null if it is none. Of one that has failed what its bytes still tell. */
     static @Nullable String members(Document document) {
         if (document instanceof Document.Text text) {
-            return text.origin().json().map(RecordRows::strict).orElse(null);
+            Document.Origin origin = text.origin();
+            return origin.rows().size() == 1 && origin.paragraphs().isEmpty()
+                    ? JsonRecords.of(origin.rows().get(0))
+                    : origin.json().map(RecordRows::strict).orElse(null);
+        }
+        List<TableRow> rows = ((Document.Failed) document).rows();
+        if (rows.size() == 1) {
+            return JsonRecords.of(rows.get(0));
         }
         String source = ((Document.Failed) document).source();
         String line = new String(Base64.getDecoder().decode(source), StandardCharsets.UTF_8).strip();

@@ -2,9 +2,12 @@ package org.parasift.spark;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import org.apache.hadoop.fs.Path;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,19 @@ final class SharedModel implements Serializable {
     private SharedModel(byte[] bytes, Model model) {
         this.bytes = bytes;
         this.classifier = ParagraphClassifier.of(model);
+    }
+
+    /** Reads a model from the driver's disk or, failing that, from any path that Hadoop can open. */
+    static Model read(String name, SparkSession spark) throws IOException {
+        File local = new File(name);
+        if (local.exists()) {
+            return ModelFile.read(local.toPath());
+        }
+        Path path = new Path(name);
+        try (InputStream in =
+                path.getFileSystem(spark.sparkContext().hadoopConfiguration()).open(path)) {
+            return ModelFile.read(in);
+        }
     }
 
     /** Sends a model out. */

@@ -1,5 +1,7 @@
 package org.parasift.spark;
 
+import com.esotericsoftware.kryo.DefaultSerializer;
+import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.function.Function;
  * @param to behind the last byte; {@link Long#MAX_VALUE} for whole files
  * @param firstLine the number of the line that begins at {@code from}, counted from 1; 0 for whole files
  */
+@DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
 record Slice(ArrayList<String> files, long from, long to, long firstLine) implements Serializable {
     /** Small files share a slice up to so many bytes. */
     private static final long LARGEST = 64L << 20;
@@ -21,6 +24,9 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     private static final int LEAST = 16;
 
     private static final long SMALLEST = 1 << 20;
+
+    /** Opening a file takes time however small it is. */
+    private static final int MOST_FILES = 1000;
 
     /** How many bytes a slice of a corpus should have. It depends on nothing else, so that the output doesn't. */
     static long size(List<CorpusFile> files) {
@@ -39,12 +45,12 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
         List<String> together = new ArrayList<>();
         long held = 0;
         for (CorpusFile file : files) {
-            if (!together.isEmpty() && held + file.length() > size) {
+            if (!together.isEmpty() && (held + file.length() > size || together.size() == MOST_FILES)) {
                 slices.add(whole(together));
                 together.clear();
                 held = 0;
             }
-            if (file.length() > size && !file.isParquet()) {
+            if (file.length() > size) {
                 slices.addAll(cut.apply(file));
             } else {
                 together.add(file.name());

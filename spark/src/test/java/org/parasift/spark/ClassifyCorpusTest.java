@@ -374,6 +374,7 @@ class ClassifyCorpusTest {
     void optionsOfTheVirtualMachineAreThoseThatSparkAsksFor() throws Exception {
         List<String> wanted = Arrays.stream(JavaModuleOptions.defaultModuleOptionArray())
                 .filter(option -> !option.contains("incubator")) // for linear algebra, with a warning at every start
+                .filter(option -> !option.contains("sun.security.action")) // absent from JDK 25, which warns
                 .toList();
         assertThat(Files.readAllLines(Local.PROJECT.resolve("spark/java.options")))
                 .isEqualTo(wanted);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.spark.ml.Pipeline;
 import org.apache.spark.ml.PipelineModel;
 import org.apache.spark.ml.PipelineStage;
@@ -14,6 +15,9 @@ import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
 
 /** Functions of SQL and the stage of a pipeline. */
 class ColumnsTest {
@@ -50,6 +54,42 @@ class ColumnsTest {
         assertThat(row.getInt(1)).isEqualTo((int) dropped).isPositive();
         assertThat(row.isNullAt(2) && row.isNullAt(3)).isTrue();
         assertThat(row.getList(4)).isEmpty();
+    }
+
+    @Test
+    void sqlAndTheCommandLineAgreeOnHtml() throws Exception {
+        String story = "Russian and Ukrainian negotiators met in Istanbul on Monday.";
+        String html = "<p>" + story + "</p><p>Subscribe to our newsletter</p>";
+        Path file = Files.writeString(folder.resolve("a.jsonl"), "{\"text\": \"" + html + "\"}");
+        SqlFunctions.register(Local.SPARK);
+        Row row = Local.SPARK
+                .read()
+                .json(file.toString())
+                .selectExpr("parasift_clean(text)", "parasift_judge(text).cleaned")
+                .first();
+        assertThat(List.of(
+                        row.getString(0),
+                        row.getString(1),
+                        Local.parasift("clean", file).out()))
+                .containsOnly(story + "\n");
+    }
+
+    @Test
+    void theTransformerUsesTheGivenModel() throws Exception {
+        Path model = folder.resolve("keep.psm");
+        ModelFile.write(ParagraphClassifier.builtIn().model().with(new DecisionPolicy("spam", 1, 1)), model);
+        Dataset<Row> result =
+                new ParagraphTransformer().setModel(model.toUri().toString()).transform(texts());
+        assertThat(result.select("parasift.cleaned").first().getString(0)).isEqualTo(seed());
+    }
+
+    @Test
+    void onlyTheCommandClassUsesTheCli() throws Exception {
+        try (Stream<Path> sources = Files.list(Local.PROJECT.resolve("spark/src/main/java/org/parasift/spark"))) {
+            assertThat(sources.filter(file -> !file.endsWith("ClassifyCorpus.java")))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file).content().doesNotContain("org.parasift.cli"));
+        }
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.Parasift;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.train.TrainRun;
 
@@ -32,6 +33,8 @@ class PySparkTest {
             SqlFunctions.class,
             Parasift.class,
             TrainRun.class,
+            ArticleIO.class,
+            org.jsoup.Jsoup.class,
             ParagraphClassifier.class,
             FeatureRecipe.class,
             Article.class);

@@ -1,6 +1,7 @@
 package org.parasift.cli.command;
 
 import java.io.ByteArrayOutputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
@@ -55,7 +56,17 @@ public final class ModelOption {
 
     /** Reads the model, for any subject if that is wanted. A person at a terminal who has named none is told which it is. */
     public Model read(Console console) throws IOException {
-        Model read = readAsItIs(console);
+        return read(console, ModelFile::read);
+    }
+
+    /** Opens a model file. */
+    public interface Loader {
+        Model load(Path file) throws IOException;
+    }
+
+    /** Reads the model, opening a named file with the given loader. */
+    public Model read(Console console, Loader loader) throws IOException {
+        Model read = readAsItIs(console, loader);
         return anySubject ? read.anySubject() : read;
     }
 
@@ -69,7 +80,7 @@ public final class ModelOption {
         return read;
     }
 
-    private Model readAsItIs(Console console) throws IOException {
+    private Model readAsItIs(Console console, Loader loader) throws IOException {
         if (model == null && console.isTalkOnTerminal()) {
             console.say("model     built-in (another one with -m)");
         }
@@ -77,8 +88,8 @@ public final class ModelOption {
             return ParagraphClassifier.builtIn().model();
         }
         try {
-            return OutputOptions.isDash(model) ? ModelFile.read(console.in()) : ModelFile.read(model);
-        } catch (NoSuchFileException e) {
+            return OutputOptions.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
+        } catch (NoSuchFileException | FileNotFoundException e) {
             NoModelException none = new NoModelException(model + ": no such model ("
                     + Suggestion.question(Suggestion.of(model)) + "run 'parasift train', or name another one with -m)");
             none.initCause(e);
