@@ -15,6 +15,13 @@
   </properties>
   <dependencies>
     <dependency>
+      <!-- Stops Parquet from warning that no logger is configured. Optional, so library users keep their own. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.parasift</groupId>
       <artifactId>parasift-train</artifactId>
     </dependency>

@@ -22,6 +22,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.LearningCurve;
@@ -146,6 +147,7 @@ final class TrainCommand extends Verb {
                 return training.shipped(shipped);
             }
             check(data != null && !unlabelled.isEmpty(), "--preset news wants DATA and --unlabelled DIR");
+            XGBoostLibrary.require();
             return training.preset(columns.read(console, data), unlabelled);
         }
         check(unlabelled.isEmpty(), "--unlabelled goes with --preset news");

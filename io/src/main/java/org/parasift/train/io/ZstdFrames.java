@@ -9,6 +9,7 @@ import java.nio.ByteOrder;
 /** Removes skippable frames (RFC 8878, section 3.1.2) from a zstd stream, since the decoder rejects them. */
 final class ZstdFrames extends InputStream {
     private static final int MAGIC = 0xFD2FB528;
+    private static final int SKIPPABLE = 0x184D2A50;
     private static final int LARGEST_WINDOW = 8 << 20;
 
     private final PushbackInputStream in;
@@ -25,7 +26,7 @@ final class ZstdFrames extends InputStream {
 
     static boolean isSkippable(byte[] head) {
         return head.length >= 4
-                && (ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt() & ~0xF) == 0x184D2A50;
+                && (ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt() & ~0xF) == SKIPPABLE;
     }
 
     @Override
@@ -46,7 +47,7 @@ final class ZstdFrames extends InputStream {
 
     private long frame() throws IOException {
         ByteBuffer head = peek(8);
-        if (isSkippable(head.array())) {
+        if ((head.getInt(0) & ~0xF) == SKIPPABLE) {
             in.skipNBytes(8 + Integer.toUnsignedLong(head.getInt(4)));
             return 0;
         }

@@ -49,6 +49,7 @@ class ReportTest {
                 findings.add(model, predictions);
             }
         });
+        findings.add(Optional.empty(), result.predictions()); // the calibrated ones
         LearningCurve curve = LearningCurve.of(
                 result.corpus(),
                 result.split(),

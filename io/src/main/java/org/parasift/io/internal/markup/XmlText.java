@@ -43,7 +43,7 @@ public final class XmlText {
     private static final Set<String> LEADS =
             TextLines.names("title headline subtitle subheadline standfirst lead leadparagraph summary abstract p");
 
-    /** Text outside all articles becomes a record from this length; anything shorter is taken for metadata. */
+    /** Text outside a body is kept from this length, even if it does not end like a sentence. */
     private static final int PROSE_CHARS = 200;
 
     private static final Set<String> PARAGRAPHS = TextLines.names(
@@ -100,17 +100,18 @@ public final class XmlText {
         Set<Element> separate = new HashSet<>(records);
         for (Element record : records) {
             Article article = article(record, content(record), separate);
-            if (!article.text().isEmpty() || record.stream().skip(1).noneMatch(separate::contains)) {
+            if (hasProse(article) || record.stream().skip(1).noneMatch(separate::contains)) {
                 articles.add(article);
             }
         }
         Article rest = article(root, List.of(root), separate);
-        if (!separate.contains(root)
-                && rest.text()
-                        .lines()
-                        .anyMatch(line -> line.length() >= PROSE_CHARS || line.matches(".{40,}[.!?\"”。]"))) {
+        if (!separate.contains(root) && hasProse(rest)) {
             articles.add(rest);
         }
+    }
+
+    private static boolean hasProse(Article article) {
+        return article.text().lines().anyMatch(line -> line.length() >= PROSE_CHARS || line.matches(".{20,}[.!?\"”。]"));
     }
 
     private static Article article(Element record, List<Element> parts, Set<Element> separate) {
@@ -154,7 +155,7 @@ public final class XmlText {
                 ? children.stream()
                         .filter(child -> bodies.contains(name(child))
                                 || LEADS.contains(name(child))
-                                || child.ownText().length() >= PROSE_CHARS)
+                                || (!name(child).equals("head") && child.text().length() >= PROSE_CHARS))
                         .toList()
                 : List.of(article);
     }

@@ -53,6 +53,11 @@ public final class JsonRecords {
         return object(members) + "\n";
     }
 
+    /** Formats a row as a JSON object. */
+    public static String of(TableRow row) {
+        return object(members(row, Optional.empty()));
+    }
+
     private static Map<String, String> members(TableRow row, Optional<String> text) {
         Map<String, String> members = new LinkedHashMap<>();
         for (String key : row.header().keys()) {

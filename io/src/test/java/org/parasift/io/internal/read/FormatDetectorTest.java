@@ -66,10 +66,6 @@ class FormatDetectorTest {
             value = {
                 "story;date␊The talks;3 => what may be a table (expected a text; see --from csv and --from" + " text)",
                 "%PDF-1.7␊x => a PDF (expected text; save it with pdftotext)",
-                "PAR1␀␀ => a Parquet file (expected text; save it as CSV or JSON lines, for instance with"
-                        + " DuckDB or pandas)",
-                "PK␃␄␀[Content_Types].xml␀xl/workbook.xml => an Excel workbook (expected text; save it as CSV"
-                        + " UTF-8 or as text)",
                 "PK␃␄␀a.txt => a ZIP archive (expected text; unpack it with unzip and name the folder)",
             })
     void whatIsNotReadIsNamedWithTheWayOut(String content, String message) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
@@ -217,6 +218,40 @@ class WarcDocumentsTest {
             assertThat(whole).as("lost").isEmpty();
             read.removeAll(all);
             assertThat(read).as("neither whole nor a failure").allMatch(text -> text.contains(" failed: "));
+        }
+    }
+
+    @Test
+    void interimResponsesCrawlerLogsAndLargeMediaAreSkipped() throws IOException {
+        byte[] crawl = concat(
+                record("WARC-Type: resource␊WARC-Target-URI: <metadata://wget/log>", "text/plain", new byte[0]),
+                response("video", "Content-Type: video/mp4", new byte[5000]),
+                record(
+                        "WARC-Type: response␊WARC-Target-URI: u",
+                        "application/http",
+                        concat(
+                                bytes("HTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\nHTTP/1.1 200 OK\r\n\r\n"),
+                                page("Story."))));
+        try (WarcDocuments documents = new WarcDocuments(
+                new ByteArrayInputStream(crawl), "c.warc", ReadOptions.DEFAULT.withLargestRecord(1000))) {
+            assertThat(texts(documents)).containsExactly("u: Story.");
+        }
+    }
+
+    @Test
+    void aTruncatedBodyIsReadAsFarAsItGoes() throws IOException {
+        for (int words : new int[] {30, 3000}) {
+            byte[] body = gzip(page("Story " + IntStream.range(0, words).boxed().toList()));
+            byte[] block = concat(
+                    bytes("HTTP/1.1 200 OK\r\nContent-Encoding: gzip\r\nTransfer-Encoding: chunked\r\n\r\nffff\r\n"),
+                    Arrays.copyOf(body, body.length - 30));
+            assertThat(read(record(
+                            "WARC-Type: response␊WARC-Truncated: length␊WARC-Target-URI: u",
+                            "application/http",
+                            block)))
+                    .singleElement()
+                    .asString()
+                    .startsWith("u: Story [0, 1");
         }
     }
 

@@ -1,0 +1,61 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A caller that waits for each answer gets it. The timeout only turns a hang into a failure. */
+@Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class StreamingIT {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        clean --to jsonl                  | ''      | {"text": "Talks"} | "status": "ok"
+        classify --to jsonl --threads 2   | ''      | {"text": "Talks"} | "paragraphs"
+        clean --to jsonl                  | id,text | 1,Talks           | "id": "1"
+        classify --from lines --to labels | ''      | Subscribe now     | spam
+        """)
+    void everyRecordIsAnsweredBeforeTheNext(String command, String header, String record, String answer)
+            throws Exception {
+        List<String> words =
+                new ArrayList<>(List.of(Run.PROJECT.resolve("parasift").toString()));
+        words.addAll(List.of((command + " -").split(" ", -1)));
+        Process process = new ProcessBuilder(words)
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        try (Writer in = process.outputWriter(StandardCharsets.UTF_8)) {
+            in.write(header.isEmpty() ? "" : header + "\n");
+            for (int i = 0; i < 3; i++) {
+                in.append(record).append('\n').flush();
+                assertThat(process.inputReader(StandardCharsets.UTF_8).readLine())
+                        .contains(answer);
+            }
+        }
+        assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void theDocumentedPythonClientWorks() throws Exception {
+        Assumptions.assumeTrue(
+                new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "python3 is not installed");
+        String client =
+                Files.readString(Run.PROJECT.resolve("docs/command-line.md")).split("```(python)?", -1)[1];
+        Process python = new ProcessBuilder("python3", "-X", "utf8", "-c", client)
+                .directory(Run.PROJECT.toFile())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(python.getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .containsOnlyOnce("USA orders personnel to leave Iraq")
+                .doesNotContain("Walmart");
+        assertThat(python.waitFor()).isZero();
+    }
+}

@@ -1,0 +1,114 @@
+package org.parasift.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.airlift.compress.zstd.ZstdOutputStream;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.document.ReadOptions;
+
+class ArticleIOTest {
+    private static final Path TABLES = Path.of("src/test/resources/tables");
+    private final ArticleCleaner cleaner =
+            ArticleCleaner.builtIn().keep("talks").drop("advert");
+    private final List<String> failures = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1.parquet", "v2.parquet"})
+    void parquetKeepsItsValues(String name) throws IOException {
+        assertThat(clean(Files.readAllBytes(TABLES.resolve(name)), OutputFormat.JSONL))
+                .contains(
+                        "{\"id\": 1234567890123456789, \"text\": \"Talks in Malmö.\\n\"",
+                        "\"time\": \"2031-03-01T12:00:00.123456Z\", \"day\": \"2031-03-01\", \"tags\": [\"a\",\"b\"]",
+                        "{\"score\":0.1,\"paid\":true}, \"price\": 1.50",
+                        "{\"id\": 2, \"text\": \"\", \"time\": null");
+    }
+
+    @Test
+    void everySheetWithTextIsRead() throws IOException {
+        assertThat(clean(Files.readAllBytes(TABLES.resolve("sheets.xlsx")), OutputFormat.CSV))
+                .isEqualTo("id,text,day\n007,\"Talks in Malmö.\n\",2031-03-01\n8,,\n9.5,More talks.,\n");
+    }
+
+    @Test
+    void binaryTablesObeyTheExpansionLimit() throws IOException {
+        ByteArrayOutputStream workbook = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(workbook)) {
+            zip.putNextEntry(new ZipEntry("xl/sharedStrings.xml"));
+            zip.write(new byte[20_000_000]);
+        }
+        clean(workbook.toByteArray(), OutputFormat.TEXT);
+        clean(Files.readAllBytes(TABLES.resolve("large.parquet")), OutputFormat.TEXT);
+        assertThat(failures).hasSize(2).allMatch(reason -> reason.contains("--largest-ratio"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"v1.parquet", "sheets.xlsx"})
+    void aTruncatedTableIsAFailedRecord(String name) throws IOException {
+        clean(Arrays.copyOf(Files.readAllBytes(TABLES.resolve(name)), 2000), OutputFormat.TEXT);
+        assertThat(failures).hasSize(1);
+    }
+
+    @Test
+    void skippableZstdFramesAreSkipped() throws IOException {
+        byte[] skippable = {0x5E, 0x2A, 0x4D, 0x18, 2, 0, 0, 0, 7, 7};
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        for (String line : List.of("Talks began.\n", "Talks ended.\n")) {
+            file.write(skippable);
+            try (OutputStream frame = new ZstdOutputStream(file)) {
+                frame.write(line.getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        file.write(skippable);
+        assertThat(clean(file.toByteArray(), OutputFormat.TEXT)).isEqualTo("Talks began.\nTalks ended.\n");
+    }
+
+    @Test
+    void anEmbeddedPostDoesNotFuseLines() {
+        assertThat(ArticleIO.fromValue("One.\n\nTwo.\n<blockquote><p>A\npost</p></blockquote>")
+                        .text())
+                .isEqualTo("One.\n\nTwo.\n\nA post\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hidden id='S:0'", "hidden='until-found'", "style='backface-visibility:hidden'"})
+    void visibleTextIsExtracted(String attributes) {
+        assertThat(ArticleIO.fromHtml("<p hidden>No</p><div " + attributes + ">Story</div>")
+                        .text())
+                .isEqualTo("Story\n");
+    }
+
+    @Test
+    void predictionsAreWritten() throws IOException {
+        StringBuilder out = new StringBuilder();
+        try (Documents documents = ArticleIO.open(TABLES.resolve("v2.parquet"))) {
+            ArticleIO.writePredictions(documents, cleaner, PredictionFormat.LABELS, out);
+        }
+        assertThat(out).hasToString("on-topic\nspam\nERROR\n");
+    }
+
+    private String clean(byte[] file, OutputFormat format) throws IOException {
+        StringBuilder out = new StringBuilder();
+        try (Documents documents =
+                ArticleIO.open(new ByteArrayInputStream(file), "in", ReadOptions.DEFAULT.withEmptyRows(true))) {
+            ArticleIO.writeCleaned(documents, cleaner, format, out, failure -> failures.add(failure.reason()));
+        }
+        return out.toString();
+    }
+}

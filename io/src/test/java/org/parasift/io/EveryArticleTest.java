@@ -1,0 +1,138 @@
+package org.parasift.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+
+/** Every article in the input is either read as its own record or reported as skipped. */
+class EveryArticleTest {
+    private static final Pattern MARK = Pattern.compile("#\\d+#");
+    private static final String STORY =
+            " The envoys of both countries met in Malmö {on Monday} to discuss the terms of a lasting ceasefire.";
+
+    private SplittableRandom random = new SplittableRandom(0);
+    private int articles;
+
+    @Test
+    void inNestedJson() throws IOException {
+        for (int seed = 0; seed < 500; seed++) {
+            begin(seed);
+            String json = json(4, pick("text", "body", "content"));
+            assertThat(check(seed, json, "a.json")).isGreaterThan(0);
+        }
+    }
+
+    @Test
+    void inNestedXml() throws IOException {
+        for (int seed = 0; seed < 500; seed++) {
+            begin(seed);
+            String xml = "<?xml version='1.0'?>" + several(() -> xml(3), "\n");
+            assertThat(check(seed, xml, "a.xml")).as(xml).isEqualTo(articles);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        a.json | {"asia": [{"text": "%"}], "none": [], "europe": [{"text": "%"}, {"text": "%"}]}
+        a.json | {"message": "ok", "data": {"articles": [{"body": "%"}, {"body": "%"}]}}
+        a.json | [{"articles": [{"text": "%"}]}, {"articles": []}, {"articles": [{"text": "%"}]}]
+        a.json | [[{"text": "%"}], [{"text": "%"}]]
+        a.json | {"a": {"b": {"c": {"d": {"e": {"text": "%"}}}}}}
+        a.json | {"body": {"summary": ["%"], "sections": [{"paragraphs": ["More."]}]}}
+        a.xml  | <rss><channel><title>T</title><item><description>%</description></item><item><title>%</title></item></channel></rss>
+        a.xml  | <feed><entry><content type="html">&lt;p&gt;%&lt;/p&gt;</content></entry></feed>
+        a.xml  | <data><row text="%"/><row text="%"/></data>
+        a.xml  | <s:Envelope><s:Body><list><row><a>%</a></row><row><a>%</a></row></list></s:Body></s:Envelope>
+        a.txt  | %␊End of Document␊␊%␊End of Document␊
+        a.txt  | Cover␊  1 of 2 DOCUMENTS␊%␊  2 of 2 DOCUMENTS␊%
+        a.txt  | %␊Document LBA0000020310303er3300001␊%␊Document J000000020310304er3400002
+        a.csv  | url,position,text␊a,1,%␊b,2,%␊c,1,%
+        """)
+    void commonLayoutsAreReadWhole(String name, String layout) throws IOException {
+        String input = Pattern.compile("%").matcher(layout.replace('␊', '\n')).replaceAll(slot -> story());
+        assertThat(check(0, input, name)).isEqualTo(articles);
+    }
+
+    /** Checks the invariant and returns the number of articles read. */
+    private int check(int seed, String input, String name) throws IOException {
+        String context = "seed " + seed + ": " + input;
+        List<String> marks = new ArrayList<>();
+        try (Documents documents = ArticleIO.open(
+                new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), name, ReadOptions.DEFAULT)) {
+            documents.forEachRemaining(document -> {
+                assertThat(document).as(context).isInstanceOf(Document.Text.class);
+                String text = ((Document.Text) document).article().text();
+                List<String> own =
+                        MARK.matcher(text).results().map(MatchResult::group).toList();
+                assertThat(own).as(context).hasSize(1);
+                assertThat(text).as(context).doesNotContain("<p>");
+                marks.addAll(own);
+            });
+            long skipped = documents.notices().skipped().values().stream().reduce(0L, Long::sum);
+            assertThat(marks).as(context).doesNotHaveDuplicates().hasSize(articles - (int) skipped);
+        }
+        return marks.size();
+    }
+
+    private String json(int depth, String field) {
+        int[] key = {0};
+        return switch (depth == 0 ? 0 : random.nextInt(6)) {
+            case 0 -> "{\"title\": \"T\", \"" + field + "\": \"" + story() + "\"}";
+            case 1 ->
+                "{\"title\": \"T\", \"" + field + "\": \"" + story() + "\", \"related\": " + json(depth - 1, field)
+                        + "}";
+            case 2, 3 -> "[" + several(() -> json(depth - 1, field), ",\n") + "]";
+            default ->
+                "{" + pick("", "\"count\": 3, ", "\"tags\": [\"é\"], ")
+                        + several(() -> "\"k" + key[0]++ + "\": " + json(depth - 1, field), ", ") + "}";
+        };
+    }
+
+    private String xml(int depth) {
+        if (depth > 0 && random.nextInt(4) > 0) {
+            return element(
+                    pick("resultSet", "data", "hit", "itemSet", "section", "document", "content"),
+                    pick("", "<count>3</count>") + several(() -> xml(depth - 1), ""));
+        }
+        String body = pick("%", "<p>%</p><p>More.</p>", "<![CDATA[<p>%</p>]]>").replace("%", story());
+        return element(
+                pick("article", "row", "item", "newsItem", "meldung"),
+                "<title>T</title>" + element(pick("body", "text"), body));
+    }
+
+    private static String element(String name, String content) {
+        return "<" + name + ">" + content + "</" + name + ">";
+    }
+
+    private void begin(int seed) {
+        random = new SplittableRandom(seed);
+        articles = 0;
+    }
+
+    private String story() {
+        return "#" + articles++ + "#" + STORY;
+    }
+
+    private String pick(String... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+
+    private String several(Supplier<String> part, String separator) {
+        return Stream.generate(part).limit(1 + random.nextInt(3)).collect(Collectors.joining(separator));
+    }
+}
