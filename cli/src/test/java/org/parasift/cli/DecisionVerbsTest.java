@@ -288,7 +288,7 @@ class DecisionVerbsTest {
         Run evaluate = Run.in(root, "", "evaluate", Run.SEEDS, "-m", model, "--report", other);
         assertThat(evaluate.code()).isZero();
         assertThat(Files.readString(other))
-                .contains("these scores say nothing of other data")
+                .contains("these scores do not predict its performance on other data")
                 .doesNotContain("Would more data help?");
         byte[] first = Files.readAllBytes(other);
         Run.in(root, "", "evaluate", Run.SEEDS, "-m", model, "--report", other);

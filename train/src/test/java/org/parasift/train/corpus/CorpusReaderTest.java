@@ -331,7 +331,7 @@ class CorpusReaderTest {
     void whatHasNoLabelsIsNamed() throws IOException {
         assertThatThrownBy(() -> csv("<html><p>One</p></html>"))
                 .hasMessageEndingWith("a page, XML or a crawl (expected a table or JSON, which have labels)");
-        assertThatThrownBy(() -> csv("PAR1")).hasMessageContaining("a Parquet file (expected text; save it as CSV");
+        assertThatThrownBy(() -> csv("PAR1")).hasMessageContaining("a truncated Parquet file");
     }
 
     @Test
