@@ -91,7 +91,7 @@ class MainTest {
         for (String page : List.of("README.md", "bench/README.md", "bench/reports/spark-notes.md")) {
             pages.add(Reports.root().resolve(page));
         }
-        try (Stream<Path> docs = Files.list(Reports.root().resolve("docs"))) {
+        try (Stream<Path> docs = Files.walk(Reports.root().resolve("docs"))) {
             docs.filter(file -> file.toString().endsWith(".md")).sorted().forEach(pages::add);
         }
         StringBuilder text = new StringBuilder();

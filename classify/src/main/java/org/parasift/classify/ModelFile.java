@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The {@code .psm} format, described byte by byte in docs/model-format.md: a head, sections with a tag and a length, and a
+ * The {@code .psm} format, described byte by byte in docs/reference/model-format.md: a head, sections with a tag and a length, and a
  * checksum over everything. No class names, no Java serialization; every size and value is checked before it is used, and
  * no more memory is used than a multiple of the file's size. The same model gives the same bytes.
  */

@@ -19,7 +19,7 @@
  *   <li>{@code LinearWeights}: the scorer of linear models; {@code InlineWeights} are its small form for text scores
  *   <li>{@code TreeScorer}: that of boosted trees, which are {@code Trees}: {@code TreeNodes} to read,
  *       {@code CompleteTrees} and {@code BitSlicedTrees} to score; {@code RunSmoothing} takes neighbouring paragraphs into account
- *   <li>{@code ModelFile}: the file format, described byte by byte in {@code docs/model-format.md}; {@code ModelSections} and
+ *   <li>{@code ModelFile}: the file format, described byte by byte in {@code docs/reference/model-format.md}; {@code ModelSections} and
  *       the classes named after sections read and write its parts, through {@code ModelReader} and {@code ModelWriter}
  * </ol>
  */

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the pages name exists: the files they link to, and the classes, members, packages and files of the architecture page. */
 class DocsTest {
-    private static final Path ARCHITECTURE = Run.PROJECT.resolve("docs/architecture.md");
+    private static final Path ARCHITECTURE = Run.PROJECT.resolve("docs/internals/architecture.md");
     private static final Pattern LINK = Pattern.compile("]\\((?!\\w+:)([^)#]+)");
     private static final Pattern NAME = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z]\\w*[a-z]\\w*(\\.\\w+)*(\\(\\))?");
@@ -27,7 +27,7 @@ class DocsTest {
     private static final Pattern PACKAGE = Pattern.compile("(?m)^package ([\\w.]+);");
 
     static Stream<Path> pages() throws IOException {
-        try (Stream<Path> docs = Files.list(ARCHITECTURE.getParent())) {
+        try (Stream<Path> docs = Files.walk(Run.PROJECT.resolve("docs"))) {
             List<Path> pages = docs.filter(file -> file.toString().endsWith(".md"))
                     .sorted()
                     .toList();

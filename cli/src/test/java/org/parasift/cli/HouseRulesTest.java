@@ -20,7 +20,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
 
-/** The house rules of docs/architecture.md that neither Maven's graph nor the compiler holds. Each field is one rule. */
+/** The house rules of docs/internals/architecture.md that neither Maven's graph nor the compiler holds. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
 class HouseRulesTest {
     private static final String[] IO = {"org.parasift.io..", "org.parasift.train.io.."};

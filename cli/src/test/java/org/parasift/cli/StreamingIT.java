@@ -46,8 +46,8 @@ class StreamingIT {
     void theDocumentedPythonClientWorks() throws Exception {
         Assumptions.assumeTrue(
                 new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "python3 is not installed");
-        String client =
-                Files.readString(Run.PROJECT.resolve("docs/command-line.md")).split("```(python)?", -1)[1];
+        String client = Files.readString(Run.PROJECT.resolve("docs/reference/command-line.md"))
+                .split("```(python)?", -1)[1];
         Process python = new ProcessBuilder("python3", "-X", "utf8", "-c", client)
                 .directory(Run.PROJECT.toFile())
                 .redirectErrorStream(true)

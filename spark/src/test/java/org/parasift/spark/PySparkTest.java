@@ -24,7 +24,7 @@ import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.train.TrainRun;
 
-/** The programs of docs/spark.md in Python, where PySpark is installed ({@code PYSPARK_PYTHON} or {@code python3}). */
+/** The programs of docs/guides/spark.md in Python, where PySpark is installed ({@code PYSPARK_PYTHON} or {@code python3}). */
 class PySparkTest {
     private static final String PYTHON = Objects.requireNonNullElse(System.getenv("PYSPARK_PYTHON"), "python3");
 
@@ -46,7 +46,7 @@ class PySparkTest {
     void theProgramOfTheDocsJudgesAndCleans() throws Exception {
         assumeTrue(run("-c", "import pyspark") == 0, "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
         Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Local.PROJECT.resolve("docs/spark.md")));
+                .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")));
         assertThat(program.find()).isTrue();
         String jars = MODULES.stream()
                 .map(module -> module.getProtectionDomain().getCodeSource().getLocation())

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
 
-/** Compiles and runs the examples in docs/library.md against the installed jars. */
+/** Compiles and runs the examples in docs/guides/library.md against the installed jars. */
 class LibraryExamplesTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root"));
     private static final String SPAM = "Sign up for our newsletter";
@@ -80,7 +80,7 @@ class LibraryExamplesTest {
     /** Runs the first Java block under a heading and returns the non-blank lines it prints. */
     private List<String> run(String heading) throws Exception {
         Matcher example = Pattern.compile("(?s)## " + heading + "\n.*?```java\n((?:import [^\n]*\n)*)(.*?)```")
-                .matcher(Files.readString(ROOT.resolve("docs/library.md")));
+                .matcher(Files.readString(ROOT.resolve("docs/guides/library.md")));
         assertTrue(example.find(), "no example under the heading " + heading);
         Path source = Files.writeString(folder.resolve("Example.java"), """
                 %s
