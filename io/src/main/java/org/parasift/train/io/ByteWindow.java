@@ -20,6 +20,11 @@ final class ByteWindow implements Closeable {
         this.in = in;
     }
 
+    /** Returns the underlying stream, for its charset and for {@code available()}. */
+    EncodedInput input() {
+        return in;
+    }
+
     /** The buffer; valid from {@link #start} to {@link #end} until more is read. */
     byte[] bytes() {
         return bytes;

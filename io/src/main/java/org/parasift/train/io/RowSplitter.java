@@ -1,38 +1,41 @@
 package org.parasift.train.io;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.apache.commons.csv.CSVRecord;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts rows into values. Between commas, semicolons and bars a value that begins with a quotation mark ends with one, as in
- * RFC 4180, and {@code \"} within it counts as {@code ""} once a table has it. Between tabs most tables have no quotes, so
- * they count there only if the value is quoted to the letter and couldn't be read without.
+ * Splits rows into values. Commons CSV ({@link StrictCsv}) parses well-formed rows. {@link #recover} handles the rest: stray
+ * quotes, spaces around quotes, and {@code \"} escapes. It also reads TSV, which rarely follows RFC 4180: there, quotes
+ * enclose a value only if the row could not be read otherwise. Not thread-safe.
  *
  * <pre>
  * a,"b, ""c""",d   =>   a | b, "c" | d          a␉"We go," he said.␉d   =>   a | "We go," he said. | d
  * </pre>
  */
 final class RowSplitter {
-    /** How far a quoted value may go on between tabs; what is longer began with a quotation mark of its own. */
+    /** The longest quoted TSV value; the opening quote of a longer one is text. */
     private static final int LONGEST_IN_TABS = 1 << 20;
 
-    /** How long the name of a column with line breaks may be. */
+    /** The longest column name that may contain line breaks. */
     private static final int LONGEST_NAME = 200;
 
-    /** What is wrong with a row whose last value is never closed. */
+    /** The error of a row whose last value has no closing quote. */
     static final String NEVER_ENDS = "a quoted value that never ends";
 
     private static final int MORE = -1;
     private static final int NOT_QUOTED = -2;
 
-    /** How quotation marks are taken that are not as in RFC 4180. */
+    /** How to treat quotes that violate RFC 4180. */
     enum Quotes {
         /** They are an error. */
         STRICT,
-        /** One within a quoted value that no separator follows is part of it. */
+        /** A quote inside a quoted value is text unless a separator follows it. */
         STRAY,
-        /** A value that is not quoted to the letter, or goes over several lines, is not quoted. */
+        /** Quotes are text unless they enclose a well-formed, single-line value. */
         LITERAL,
-        /** The same for names in a header, which may have line breaks in cells of a spreadsheet. */
+        /** Like {@link #LITERAL}, but short values may span lines, as spreadsheet headers do. */
         NAMES
     }
 
@@ -51,16 +54,29 @@ final class RowSplitter {
     private boolean doubled;
     private String wrong = "";
 
+    private final @Nullable StrictCsv csv;
+
+    /** The current row, if Commons CSV parsed it. */
+    private @Nullable CSVRecord parsed;
+
+    /** Whether the last row was cut off by the limit. It is not parsed again until all of it is there. */
+    private boolean incomplete;
+
+    /** Whether to find each row's end before parsing it. This keeps the time linear if many rows are rejected. */
+    private boolean irregular;
+
     private static final byte PLAIN = 0;
     private static final byte QUOTED = 1;
     private static final byte ESCAPED = 2;
 
-    /** For rows with this char between values; 0 if there is one value a row. */
+    /** Creates a splitter for a separator, or for a single column if it is 0. */
     RowSplitter(char separator) {
         this.separator = (byte) separator;
+        boolean isCsv = separator == 0 || (separator > ' ' && separator < 0x7F && separator != '"');
+        this.csv = isCsv ? new StrictCsv(separator) : null;
     }
 
-    /** What the header has shown: how many columns there are, and whether their names are quoted. */
+    /** Takes the column count and quoting style from the current row, which is the header. */
     void headerSeen() {
         columns = count;
         allQuoted = count > 0 && how[0] != PLAIN;
@@ -129,16 +145,73 @@ final class RowSplitter {
         return true;
     }
 
+    /** Returns whether Commons CSV parsed the current row. */
+    boolean isWellFormed() {
+        return parsed != null;
+    }
+
     /**
-     * Cuts the row that begins at an index.
+     * Splits the row that begins at an index.
      *
-     * @param ended whether nothing follows the limit
-     * @return false if the row goes on behind the limit
+     * @param ended whether the input ends at the limit
+     * @return false if the row continues past the limit
      */
     boolean split(byte[] bytes, int start, int limit, boolean ended, Quotes quotes) {
-        count = 0;
-        wrong = "";
-        severalLines = false;
+        if (csv == null || backslash || quotes == Quotes.STRAY || quotes == Quotes.LITERAL) {
+            return recover(bytes, start, limit, ended, quotes);
+        }
+        boolean bounded = incomplete || irregular;
+        if (bounded) {
+            incomplete = !recover(bytes, start, limit, ended, quotes);
+            if (incomplete || !wrong.isEmpty() || backslash) {
+                return !incomplete;
+            }
+        }
+        CSVRecord record = csv.parse(bytes, start, bounded ? end : limit);
+        if (record != null && locate(record, bytes, start, limit, ended) && !(quotes == Quotes.NAMES && severalLines)) {
+            irregular |= !csv.finishAt(bounded ? end : next);
+            incomplete = false;
+            parsed = record;
+            return true;
+        }
+        incomplete = !recover(bytes, start, limit, ended, quotes);
+        irregular |= !incomplete;
+        return !incomplete;
+    }
+
+    /** Computes the byte range of each parsed value. Returns false if the row is cut off or pads its quotes with spaces. */
+    private boolean locate(CSVRecord record, byte[] bytes, int start, int limit, boolean ended) {
+        clear();
+        int at = start;
+        for (int i = 0; i < record.size(); i++) {
+            String value = record.get(i);
+            at += i == 0 ? 0 : 1;
+            int open = openingQuote(bytes, at, limit);
+            if (open > at) {
+                return false;
+            }
+            if (open < 0) {
+                add(at, at + value.length(), PLAIN);
+                at += value.length();
+            } else {
+                int close = open + 1 + value.length();
+                for (int quote = value.indexOf('"'); quote >= 0; quote = value.indexOf('"', quote + 1)) {
+                    close++;
+                }
+                add(open + 1, close, QUOTED);
+                severalLines = severalLines || value.indexOf('\n') >= 0 || value.indexOf('\r') >= 0;
+                at = close + 1;
+            }
+            if (at < limit && !ends(bytes[at])) {
+                return false;
+            }
+        }
+        return (at == limit || bytes[at] == '\n' || bytes[at] == '\r') && endRow(bytes, at, limit, ended);
+    }
+
+    /** Splits a row like {@link #split}, but without Commons CSV and tolerating malformed quotes. */
+    boolean recover(byte[] bytes, int start, int limit, boolean ended, Quotes quotes) {
+        clear();
         int at = start;
         while (true) {
             int open = openingQuote(bytes, at, limit);
@@ -161,23 +234,29 @@ final class RowSplitter {
                 }
                 add(begin, at, PLAIN);
             }
-            end = at;
-            if (at >= limit) {
-                next = limit;
-                return ended;
+            if (at >= limit || bytes[at] != separator || separator == 0) {
+                return endRow(bytes, at, limit, ended);
             }
-            if (bytes[at] == separator && separator != 0) {
-                at++;
-                continue;
-            }
-            boolean isReturn = bytes[at] == '\r';
-            next = at + 1;
-            if (isReturn && next == limit && !ended) {
-                return false;
-            }
-            next += isReturn && next < limit && bytes[next] == '\n' ? 1 : 0;
-            return true;
+            at++;
         }
+    }
+
+    private void clear() {
+        count = 0;
+        wrong = "";
+        severalLines = false;
+        parsed = null;
+    }
+
+    /** Ends the row at a line end or the limit. Returns false if more input is needed to tell where the next begins. */
+    private boolean endRow(byte[] bytes, int at, int limit, boolean ended) {
+        end = at;
+        next = Math.min(at + 1, limit);
+        if (at >= limit || (bytes[at] == '\r' && next == limit)) {
+            return ended;
+        }
+        next += bytes[at] == '\r' && bytes[next] == '\n' ? 1 : 0;
+        return true;
     }
 
     private void add(int begin, int end, byte kind) {
@@ -299,8 +378,18 @@ final class RowSplitter {
         return lines ? cells != columns || columns < 2 : tabs || doubled || (commas && commasQuoted);
     }
 
-    /** A value as text; what stands for a quotation mark in it is one. */
+    /** Decodes and unescapes a value; {@code offset} is the file position of the buffer, for error messages. */
     String value(byte[] bytes, int index, TextDecoder decoder, long offset) {
+        if (parsed != null) {
+            byte[] unescaped = parsed.get(index).getBytes(StandardCharsets.ISO_8859_1);
+            try {
+                return decoder.decode(unescaped, 0, unescaped.length, offset + from[index]);
+            } catch (MalformedDataException e) {
+                // Unescaping shifts offsets, so let the original bytes produce the message.
+                decoder.decode(bytes, from[index], to[index], offset + from[index]);
+                throw e;
+            }
+        }
         String value = decoder.decode(bytes, from[index], to[index], offset + from[index]);
         if (how[index] != ESCAPED) {
             return value;
