@@ -141,6 +141,38 @@
       </dependency>
       <dependency>
         <groupId>org.tribuo</groupId>
+        <artifactId>tribuo-classification-tree</artifactId>
+        <version>${tribuo.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.opencsv</groupId>
+            <artifactId>opencsv</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.tribuo</groupId>
+        <artifactId>tribuo-classification-libsvm</artifactId>
+        <version>${tribuo.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tribuo</groupId>
+        <artifactId>tribuo-data</artifactId>
+        <version>${tribuo.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>com.opencsv</groupId>
+            <artifactId>opencsv</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.oracle.labs.olcut</groupId>
+        <artifactId>olcut-config-json</artifactId>
+        <version>5.3.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tribuo</groupId>
         <artifactId>tribuo-util-tokenization</artifactId>
         <version>${tribuo.version}</version>
       </dependency>
@@ -172,6 +204,11 @@
       <dependency>
         <groupId>com.fasterxml.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <!-- The format libraries ask for different versions of these. -->

@@ -36,6 +36,10 @@
           <artifactId>*</artifactId>
         </exclusion>
         <exclusion>
+          <groupId>com.oracle.labs.olcut</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
           <groupId>ml.dmlc</groupId>
           <artifactId>*</artifactId>
         </exclusion>
