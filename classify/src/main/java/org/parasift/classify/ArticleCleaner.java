@@ -76,7 +76,29 @@ public final class ArticleCleaner {
      * @return a cleaner for articles on any topic
      */
     public ArticleCleaner anySubject() {
-        return new ArticleCleaner(classifier.anySubject(), rules, keepAtLeast);
+        return new ArticleCleaner(classifier.with(classifier.model().anySubject()), rules, keepAtLeast);
+    }
+
+    /**
+     * Moves the threshold of the topic filter. Lower values keep more articles.
+     *
+     * @param probability the probability of geopolitics below which an article is removed
+     * @return a cleaner with this threshold
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
+     */
+    public ArticleCleaner subjectThreshold(double probability) {
+        return new ArticleCleaner(
+                classifier.with(classifier.model().withSubjectThreshold(probability)), rules, keepAtLeast);
+    }
+
+    /**
+     * Supplies an article's title as evidence of its topic. This is cheap enough to call for each article.
+     *
+     * @param title supplies the title, or an empty string; called only if the model has a topic model
+     * @return a cleaner for the article with that title
+     */
+    public ArticleCleaner withTitle(Supplier<String> title) {
+        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast);
     }
 
     /**

@@ -4,7 +4,7 @@ package org.parasift.classify;
 public enum Basis {
     /** The model's judgement of the paragraph. */
     PARAGRAPH,
-    /** The subject of the whole article alone: {@link Model#anySubject()} would not drop the paragraph. */
+    /** The article's topic alone: {@link Model#anySubject()} would not drop the paragraph, or not mark it for review. */
     SUBJECT,
     /** The text is in a language or script that the model has not learned; it is undecided, and a person should look. */
     UNKNOWN_LANGUAGE,

@@ -15,6 +15,7 @@ public final class CleanedArticle {
     private final List<Verdict> verdicts;
     private final List<String> rules;
     private final Outcome outcome;
+    private final @Nullable Topic topic;
     private final List<ParagraphCuts.Span> cuts;
 
     private @Nullable List<RemovedSpan> removed;
@@ -25,6 +26,7 @@ public final class CleanedArticle {
         this.verdicts = Collections.unmodifiableList(result.verdicts());
         this.rules = result.reasons();
         this.outcome = Outcome.of(verdicts, keepAtLeast);
+        this.topic = classifier.topic(original).orElse(null);
         this.cuts = ParagraphCuts.spans(original, this::isRemoved);
     }
 
@@ -64,6 +66,11 @@ public final class CleanedArticle {
     /** {@return what happened to the article as a whole} */
     public Outcome outcome() {
         return outcome;
+    }
+
+    /** {@return whether the article is about geopolitics, or empty if the model has no topic model} */
+    public Optional<Topic> topic() {
+        return Optional.ofNullable(topic);
     }
 
     /** {@return the article before cleaning} */

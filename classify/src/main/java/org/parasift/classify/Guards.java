@@ -79,6 +79,11 @@ final class Guards {
         unknownLanguage = language.isUnknown(text, 0, length, tokens);
     }
 
+    /** Returns whether the open text is in a language that the model was not trained on. */
+    boolean isUnknownLanguage() {
+        return unknownLanguage;
+    }
+
     /** The number of paragraphs, of which {@code judged} remain when lines are joined. */
     int paragraphs(int judged) {
         return wrapped == null ? judged : wrapped.paragraphs().size();

@@ -28,6 +28,7 @@ public final class Model {
     private final Scorer scorer;
     private final Knowledge knowledge;
     private final Extras extras;
+    private final @Nullable TopicFilter topic;
     private final Pipeline pipeline;
 
     /** What can be set after the weights are known. */
@@ -53,6 +54,18 @@ public final class Model {
     }
 
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge, Extras extras) {
+        this(recipe, labels, link, scorer, knowledge, extras, null);
+    }
+
+    Model(
+            FeatureRecipe recipe,
+            List<String> labels,
+            Link link,
+            Scorer scorer,
+            Knowledge knowledge,
+            Extras extras,
+            @Nullable TopicFilter topic) {
+        this.topic = topic;
         this.recipe = recipe;
         this.labels = List.copyOf(labels);
         this.link = link;
@@ -83,12 +96,21 @@ public final class Model {
             throw new IllegalArgumentException(
                     "link EITHER is for two scores or more of two labels, not " + scorer.outputs() + " of " + labels);
         }
+        if (topic != null && (link != Link.EITHER || scorer.outputs() != SUBJECT || !(scorer instanceof TreeScorer))) {
+            throw new IllegalArgumentException("a topic model requires a news model with two scores");
+        }
         FeatureExtractor extractor = recipe.compile(knowledge);
         if (scorer instanceof TreeScorer tree) {
             tree.requireColumns(extractor.columns());
         }
         this.pipeline = new Pipeline(
-                extractor, this.scorer, recurring(recipe, link, knowledge), link, extras.calibration(), labels.size());
+                extractor,
+                this.scorer,
+                recurring(recipe, link, knowledge),
+                link,
+                extras.calibration(),
+                labels.size(),
+                topic);
     }
 
     private static @Nullable RecurringLines recurring(FeatureRecipe recipe, Link link, Knowledge knowledge) {
@@ -240,14 +262,61 @@ public final class Model {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.put("subject", "any");
         Extras others = new Extras(calibration(), policy(), manifest, names(), List.of());
-        TreeScorer rest = new TreeScorer(
-                tree.trees().outputs(SUBJECT), tree.smoothing().filter(how -> how.output() < SUBJECT), tree.second());
-        return with(rest, others);
+        return topic == null
+                ? with(withoutTopicTrees(tree), others)
+                : with(scorer, others, new TopicFilter(topic.model(), false));
+    }
+
+    private static TreeScorer withoutTopicTrees(TreeScorer tree) {
+        return tree.outputs() <= SUBJECT
+                ? tree
+                : new TreeScorer(
+                        tree.trees().outputs(SUBJECT),
+                        tree.smoothing().filter(how -> how.output() < SUBJECT),
+                        tree.second());
+    }
+
+    /** {@return the article-level topic model; empty for models from before format version 3} */
+    public Optional<TopicModel> topicModel() {
+        return topicFilter().map(TopicFilter::model);
+    }
+
+    /**
+     * Sets the topic model and enables the topic filter. It replaces any topic score of the trees.
+     *
+     * @param model the topic model
+     * @return a copy without self-checks, because its probabilities differ
+     * @throws IllegalArgumentException if this is not a news model
+     */
+    public Model withTopicModel(TopicModel model) {
+        SortedMap<String, String> manifest = new TreeMap<>(manifest());
+        manifest.remove("subject", "any");
+        return with(
+                scorer instanceof TreeScorer tree ? withoutTopicTrees(tree) : scorer,
+                new Extras(calibration(), policy(), manifest, names(), List.of()),
+                new TopicFilter(model, true));
+    }
+
+    /**
+     * Moves the threshold of the topic model. Lower values keep more articles.
+     *
+     * @param probability the probability of geopolitics below which an article is off-topic
+     * @return a copy without self-checks, because its probabilities differ
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or there is no topic model
+     */
+    public Model withSubjectThreshold(double probability) {
+        if (topic == null) {
+            throw new IllegalArgumentException("the model has no topic model");
+        }
+        return with(
+                scorer,
+                extras.withoutGolden(),
+                new TopicFilter(topic.model().withThreshold(probability), topic.enabled()));
     }
 
     /** Whether it tells articles that are not about its subject, so that {@link #anySubject} is another model. */
     public boolean judgesSubject() {
-        return link == Link.EITHER && scorer.outputs() > SUBJECT && scorer instanceof TreeScorer;
+        return link == Link.EITHER && pipeline.outputs() > SUBJECT && scorer instanceof TreeScorer;
     }
 
     /** What the families have learned. */
@@ -282,7 +351,7 @@ public final class Model {
 
     /** The same with other knowledge. Golden texts are dropped, since the scores change. */
     public Model with(Knowledge other) {
-        return new Model(recipe, labels, link, scorer, other, extras.withoutGolden());
+        return new Model(recipe, labels, link, scorer, other, extras.withoutGolden(), topic);
     }
 
     /** Which of its scores neighbouring paragraphs share, if one is. */
@@ -357,6 +426,10 @@ public final class Model {
         return extras.selfChecks();
     }
 
+    Optional<TopicFilter> topicFilter() {
+        return Optional.ofNullable(topic);
+    }
+
     Pipeline pipeline() {
         return pipeline;
     }
@@ -366,6 +439,10 @@ public final class Model {
     }
 
     private Model with(Scorer other, Extras others) {
-        return new Model(recipe, labels, link, other, knowledge, others);
+        return with(other, others, topic);
+    }
+
+    private Model with(Scorer other, Extras others, @Nullable TopicFilter filter) {
+        return new Model(recipe, labels, link, other, knowledge, others, filter);
     }
 }

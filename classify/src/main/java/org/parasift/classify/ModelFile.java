@@ -24,10 +24,7 @@ public final class ModelFile {
     static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
-    static final int VERSION = 2;
-
-    /** Has no section {@code CTXT}; what fits into it is written so, for older programs read it too. */
-    private static final int WITHOUT_CONTEXT = 1;
+    static final int VERSION = 3;
 
     /** As many links in a row as systems follow. */
     private static final int MOST_LINKS = 40;
@@ -103,7 +100,7 @@ public final class ModelFile {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MAGIC);
-            out.writeInt(model.secondTrees().isPresent() ? VERSION : WITHOUT_CONTEXT);
+            out.writeInt(ModelSections.version(model));
             ModelSections.write(model, out);
             CRC32C sum = new CRC32C();
             sum.update(bytes.toByteArray());
@@ -128,9 +125,9 @@ public final class ModelFile {
         ModelReader in = new ModelReader(bytes, bytes.length - 4);
         in.skip(MAGIC.length);
         int version = in.readInt("version");
-        if (version < WITHOUT_CONTEXT || version > VERSION) {
+        if (version < 1 || version > VERSION) {
             throw new ModelFormatException("format version " + Integer.toUnsignedString(version)
-                    + " (this program reads versions " + WITHOUT_CONTEXT + " and " + VERSION + ")");
+                    + " (this program reads versions 1 to " + VERSION + ")");
         }
         CRC32C sum = new CRC32C();
         sum.update(bytes, 0, bytes.length - 4);

@@ -18,11 +18,16 @@ import org.parasift.features.Knowledge;
 /** The sections of a model file: what is in each, written and read side by side. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "CALI", "POLI", "MANI", "NAME",
-        "GOLD"
+        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "CALI", "POLI", "MANI",
+        "NAME", "GOLD"
     };
 
     private ModelSections() {}
+
+    /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
+    static int version(Model model) {
+        return model.topicFilter().isPresent() ? 3 : model.secondTrees().isPresent() ? 2 : 1;
+    }
 
     static void write(Model model, DataOutputStream out) throws IOException {
         section("RECP", out, to -> to.writeText(model.recipe().toString()));
@@ -48,6 +53,7 @@ final class ModelSections {
             });
             optional("CTXT", out, tree.second().map(Trees::nodes), TreeSection::write);
         }
+        optional("TOPC", out, model.topicFilter(), TopicFilter::write);
         section("CALI", out, to -> CalibrationSection.write(model.calibration(), to));
         section("POLI", out, to -> {
             to.writeText(model.policy().dropLabel());
@@ -117,7 +123,14 @@ final class ModelSections {
                     all(sections, "MANI", ModelSections::readManifest),
                     all(sections, "NAME", ModelSections::readNames),
                     all(sections, "GOLD", from -> readSelfChecks(from, labels.size())));
-            Model model = new Model(recipe, labels, link[0], scorer, knowledge, extras);
+            Model model = new Model(
+                    recipe,
+                    labels,
+                    link[0],
+                    scorer,
+                    knowledge,
+                    extras,
+                    optional(sections, "TOPC", TopicFilter::read).orElse(null));
             ParagraphPredictor predictor = new ParagraphPredictor(model.pipeline());
             model.selfChecks().forEach(check -> check.verify(predictor, labels));
             return model;

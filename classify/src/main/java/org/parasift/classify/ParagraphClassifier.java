@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
@@ -32,10 +33,12 @@ public final class ParagraphClassifier {
 
     private final ThreadLocal<Session> sessions;
     private final long site;
+    private final String title;
 
     private ParagraphClassifier(Model model) {
         this.sessions = ThreadLocal.withInitial(this::session);
         this.site = LineMemory.siteKey("");
+        this.title = "";
         this.model = model;
         this.pipeline = model.pipeline();
         this.dropLabel = model.labels().indexOf(model.policy().dropLabel());
@@ -45,8 +48,9 @@ public final class ParagraphClassifier {
                 : null;
     }
 
-    /** The same for another site. */
-    private ParagraphClassifier(ParagraphClassifier other, long site) {
+    /** Creates a cheap copy for another site or title. */
+    private ParagraphClassifier(ParagraphClassifier other, long site, String title) {
+        this.title = title;
         this.sessions = other.sessions;
         this.site = site;
         this.model = other.model;
@@ -107,12 +111,34 @@ public final class ParagraphClassifier {
      * @param name the site; empty if it is not known. Asked for only if the model remembers lines
      */
     public ParagraphClassifier forSite(Supplier<String> name) {
-        return pipeline.recurring() == null ? this : new ParagraphClassifier(this, LineMemory.siteKey(name.get()));
+        return pipeline.recurring() == null
+                ? this
+                : new ParagraphClassifier(this, LineMemory.siteKey(name.get()), title);
     }
 
-    /** Returns a classifier for the same site without the topic filter. */
-    ParagraphClassifier anySubject() {
-        return new ParagraphClassifier(of(model.anySubject()), site);
+    /**
+     * Supplies an article's title as evidence of its topic. This is cheap enough to call for each article.
+     *
+     * @param articleTitle supplies the title, or an empty string; called only if the model has a topic model
+     * @return a classifier for the article with that title
+     */
+    public ParagraphClassifier withTitle(Supplier<String> articleTitle) {
+        return pipeline.topic() == null ? this : new ParagraphClassifier(this, site, articleTitle.get());
+    }
+
+    /**
+     * Estimates whether an article is about geopolitics, even if the topic filter is disabled.
+     *
+     * @param article the article
+     * @return the topic, or empty if the model has no {@linkplain Model#topicModel() topic model}
+     */
+    public Optional<Topic> topic(Article article) {
+        return model.topicModel().isEmpty() ? Optional.empty() : reopen(article).topic();
+    }
+
+    /** Returns a classifier for the same site and title with another model. */
+    ParagraphClassifier with(Model other) {
+        return new ParagraphClassifier(of(other), site, title);
     }
 
     /** A verdict for each paragraph, in their order. */
@@ -129,6 +155,7 @@ public final class ParagraphClassifier {
     public Verdict classifyText(String text) {
         Session session = sessions.get();
         session.at(site);
+        session.title(title);
         session.open(text);
         return verdict(session, new Paragraph(0, 0, 0, text.length()));
     }
@@ -152,16 +179,22 @@ public final class ParagraphClassifier {
         if (verdict.basis() == Basis.SUBJECT) {
             return RemovalReasons.OFF_TOPIC;
         }
-        Session session = sessions.get();
-        Explanation why = explanation(session.holds(article, site) ? session : open(article), verdict.paragraph());
+        Explanation why = explanation(reopen(article), verdict.paragraph());
         return model.judgesSubject() && why.output() == Model.SUBJECT
                 ? RemovalReasons.OFF_TOPIC
                 : RemovalReasons.of(why, model.policy().dropLabel());
     }
 
+    /** Opens an article unless this thread classified it last. */
+    private Session reopen(Article article) {
+        Session session = sessions.get();
+        return session.holds(article, site, title) ? session : open(article);
+    }
+
     private Session open(Article article) {
         Session session = sessions.get();
         session.at(site);
+        session.title(title);
         session.open(article);
         return session;
     }
@@ -193,10 +226,11 @@ public final class ParagraphClassifier {
         LanguageCheck check = language;
         // Models without second trees judge Markdown as they did when they were made.
         boolean readsForms = model.secondTrees().isPresent();
-        Guards guards =
-                check == null ? null : new Guards(check, new Sentences(new ParagraphPredictor(pipeline)), readsForms);
-        Session session = new Session(new ParagraphPredictor(pipeline), guards);
+        ParagraphPredictor predictor = new ParagraphPredictor(pipeline);
+        Guards guards = check == null ? null : new Guards(check, new Sentences(predictor.forParts()), readsForms);
+        Session session = new Session(predictor, guards);
         session.at(site);
+        session.title(title);
         return session;
     }
 
@@ -204,12 +238,16 @@ public final class ParagraphClassifier {
         int label = session.classify(paragraph.index());
         Decision decision = dropLabel < 0 ? Decision.KEEP : model.policy().decide(session.probability(dropLabel));
         Basis basis = session.basis();
+        TopicFilter.State topic = session.judge().topic();
         if (basis == Basis.UNKNOWN_LANGUAGE) {
             decision = Decision.REVIEW;
         } else if (decision == Decision.DROP && !session.judge().knowsFeatures()) {
             decision = Decision.REVIEW;
             basis = Basis.UNKNOWN_WORDS;
         } else if (decision == Decision.DROP && isForSubject(session.judge())) {
+            basis = Basis.SUBJECT;
+        } else if (decision == Decision.KEEP && topic != null && topic.isUncertain()) {
+            decision = Decision.REVIEW;
             basis = Basis.SUBJECT;
         }
         return new Verdict(

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
@@ -22,11 +23,38 @@ final class ParagraphPredictor {
     private long site = LineMemory.siteKey("");
     private Map<Integer, LineForm> forms = Map.of();
 
+    private final TopicFilter.@Nullable State topic;
+    private final boolean ownsTopic;
+    private String title = "";
+
     ParagraphPredictor(Pipeline pipeline) {
+        this(pipeline, null);
+    }
+
+    private ParagraphPredictor(Pipeline pipeline, TopicFilter.@Nullable State shared) {
         this.pipeline = pipeline;
-        this.scores = new double[pipeline.scorer().outputs()];
-        this.scratch = new Scorer.Scratch(pipeline.extractor(), scores.length);
+        this.ownsTopic = shared == null;
+        this.topic =
+                shared == null && pipeline.topic() != null ? new TopicFilter.State(pipeline.topic(), page) : shared;
+        this.scores = new double[pipeline.outputs()];
+        this.scratch =
+                new Scorer.Scratch(pipeline.extractor(), pipeline.scorer().outputs());
         this.probabilities = new double[pipeline.labels()];
+    }
+
+    /** Creates a predictor for parts of this predictor's article, such as sentences. They share the article's topic. */
+    ParagraphPredictor forParts() {
+        return new ParagraphPredictor(pipeline, topic);
+    }
+
+    /** Sets the title of the articles that are opened next. */
+    void title(String next) {
+        title = next;
+    }
+
+    /** Returns the topic of the open article, or null without a topic model. */
+    TopicFilter.@Nullable State topic() {
+        return topic;
     }
 
     /** Says of which site the articles are that are opened next; see {@link LineMemory#siteKey}. */
@@ -59,6 +87,9 @@ final class ParagraphPredictor {
 
     private void forget() {
         scratch.trees().forget();
+        if (topic != null && ownsTopic) {
+            topic.reset(title);
+        }
         forms = Map.of();
     }
 
@@ -79,6 +110,9 @@ final class ParagraphPredictor {
             for (int output = 0; output < scores.length; output++) {
                 scores[output] += form.evidence(output);
             }
+        }
+        if (topic != null && scores.length > Model.SUBJECT) {
+            scores[Model.SUBJECT] = topic.score();
         }
         if (scores.length == 1 || pipeline.link() == Link.EITHER) {
             probabilities[1] = Link.logistic(scores[greatestOutput()]);
@@ -131,6 +165,9 @@ final class ParagraphPredictor {
 
     /** What a score of the last paragraph is the sum of. */
     List<Reason> reasons(int output) {
+        if (topic != null && output == Model.SUBJECT) {
+            return topic.reasons();
+        }
         List<Reason> reasons = pipeline.scorer().reasons(pipeline.extractor(), page, last, scratch, output);
         RecurringLines recurring = pipeline.recurring();
         if (output == 0 && recurring != null && recurring.evidence(page, last, site) > 0) {

@@ -9,6 +9,7 @@ import org.parasift.features.FeatureExtractor;
  *
  * @param recurring lines that speak for text of the site beside what the scorer knows; null if there are none
  * @param labels how many there are
+ * @param topic null if the model has no topic model
  */
 record Pipeline(
         FeatureExtractor extractor,
@@ -16,4 +17,10 @@ record Pipeline(
         @Nullable RecurringLines recurring,
         Link link,
         Calibration calibration,
-        int labels) {}
+        int labels,
+        @Nullable TopicFilter topic) {
+    /** Returns the number of scores: those of the scorer, then the topic score if the filter is enabled. */
+    int outputs() {
+        return scorer.outputs() + (topic != null && topic.enabled() ? 1 : 0);
+    }
+}

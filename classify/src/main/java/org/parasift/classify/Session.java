@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.text.Article;
 
@@ -18,6 +19,7 @@ public final class Session {
 
     private @Nullable Article article;
     private long site;
+    private String title = "";
 
     /** With guards, if the model needs them. */
     Session(ParagraphPredictor predictor, @Nullable Guards guards) {
@@ -36,6 +38,18 @@ public final class Session {
         }
     }
 
+    /** Sets the title of the articles that are opened next. */
+    void title(String next) {
+        title = next;
+        predictor.title(next);
+    }
+
+    /** Returns the topic of the open article; empty without a topic model. */
+    Optional<Topic> topic() {
+        boolean checked = guards == null || !guards.isUnknownLanguage();
+        return Optional.ofNullable(predictor.topic()).map(topic -> checked ? topic.topic() : Topic.NOT_CHECKED);
+    }
+
     /** Opens an article. */
     public void open(Article article) {
         if (guards == null) {
@@ -50,8 +64,8 @@ public final class Session {
 
     /** Returns whether this very article has been opened since the last call to {@link #at}, for the same site. */
     @SuppressWarnings("ReferenceEquality") // a cache check: comparing the texts would cost more
-    boolean holds(Article other, long otherSite) {
-        return article == other && site == otherSite;
+    boolean holds(Article other, long otherSite, String otherTitle) {
+        return article == other && site == otherSite && title.equals(otherTitle);
     }
 
     /** Opens a text as an article of one paragraph; blank text too. */

@@ -110,9 +110,7 @@ public final class ArticleIO {
         while (documents.hasNext()) {
             Document document = documents.next();
             if (document instanceof Document.Text text) {
-                out.append(
-                        joined.next(records.of(text, cleaner.forSite(text::site).clean(text.article()), "")
-                                .text()));
+                out.append(joined.next(records.of(text, text.clean(cleaner), "").text()));
             } else if (document instanceof Document.Failed failure) {
                 onFailure.accept(failure);
                 out.append(records.of(failure).text());
@@ -138,7 +136,7 @@ public final class ArticleIO {
             Document document = documents.next();
             out.append(
                     document instanceof Document.Text text
-                            ? records.of(text, cleaner.forSite(text::site).clean(text.article()))
+                            ? records.of(text, text.clean(cleaner))
                             : records.of((Document.Failed) document));
         }
     }

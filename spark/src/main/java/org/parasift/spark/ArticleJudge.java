@@ -3,6 +3,7 @@ package org.parasift.spark;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.document.ReadOptions;
@@ -47,7 +49,9 @@ final class ArticleJudge {
             .add("removed", DataTypes.IntegerType)
             .add("outcome", DataTypes.StringType)
             .add("status", DataTypes.StringType)
-            .add("reason", DataTypes.StringType);
+            .add("reason", DataTypes.StringType)
+            .add("topic", DataTypes.StringType)
+            .add("geopolitics", DataTypes.DoubleType);
 
     private static final String PREFIX = "parasift_";
 
@@ -92,16 +96,20 @@ final class ArticleJudge {
      * The values of {@link #COLUMNS} for an article.
      *
      * @param site see {@link ParagraphClassifier#forSite}
+     * @param title see {@link ParagraphClassifier#withTitle}
      */
-    Object[] judge(Article article, Supplier<String> site) {
-        CleanedArticle result = cleaner.forSite(site).clean(article);
+    Object[] judge(Article article, Supplier<String> site, Supplier<String> title) {
+        CleanedArticle result = cleaner.forSite(site).withTitle(title).clean(article);
+        OptionalDouble geopolitics = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
             rows(result.verdicts()),
             result.text(),
             result.removedCount(),
             result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
             "ok",
-            null
+            null,
+            result.topic().map(topic -> topic.status().field()).orElse(null),
+            geopolitics.isPresent() ? Double.valueOf(Decimals.probability(geopolitics.getAsDouble())) : null
         };
     }
 
@@ -116,7 +124,7 @@ final class ArticleJudge {
         Article article = ArticleIO.fromValue(text);
         return article.paragraphs().isEmpty()
                 ? failed("no paragraph (expected a line that is not blank)")
-                : judge(article, () -> "");
+                : judge(article, () -> "", () -> "");
     }
 
     /** Why a text is none that has more chars than {@link #LARGEST}. */
@@ -126,7 +134,7 @@ final class ArticleJudge {
 
     /** The values of {@link #COLUMNS} for a record that cannot be processed. */
     static Object[] failed(String reason) {
-        return new Object[] {null, null, null, null, "error", reason};
+        return new Object[] {null, null, null, null, "error", reason, null, null};
     }
 
     /** The value of {@link #PARAGRAPHS}. */

@@ -35,6 +35,11 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         return text.site();
     }
 
+    /** Returns the title of an article, or an empty string. */
+    String title(T record, Document.Text text) {
+        return text.title();
+    }
+
     /** Adds what there is to say at the end. */
     void end() {}
 
@@ -60,7 +65,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         String wrong = wrong(document);
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            verdicts = judge.judge(text.article(), () -> site(record, text));
+            verdicts = judge.judge(text.article(), () -> site(record, text), () -> title(record, text));
         } else {
             report.fail(wrong);
             verdicts = ArticleJudge.failed(wrong);

@@ -21,6 +21,7 @@ import org.parasift.train.io.Field;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.Site;
+import org.parasift.train.io.Title;
 import org.parasift.train.io.WrittenText;
 import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
@@ -102,6 +103,11 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
             }
 
             @Override
+            String title(Row row, Document.Text text) {
+                return Title.of(members(row));
+            }
+
+            @Override
             Object[] others(Row row, Document document) {
                 return IntStream.of(others).mapToObj(i -> value(row, i)).toArray();
             }
@@ -123,14 +129,18 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     }
 
     private String site(Row row, String id) {
+        String file = row.getString(names.length);
+        return Site.of(members(row), id, file.substring(0, file.lastIndexOf('/') + 1));
+    }
+
+    private Map<String, String> members(Row row) {
         Map<String, String> members = new LinkedHashMap<>();
         for (int i = 0; i < names.length; i++) {
             if (row.get(i) instanceof String || row.get(i) instanceof Number) {
                 members.put(names[i], row.get(i).toString());
             }
         }
-        String file = row.getString(names.length);
-        return Site.of(members, id, file.substring(0, file.lastIndexOf('/') + 1));
+        return members;
     }
 
     /** A value as its column is to hold it; null if it is null, or of a type that the column cannot hold. */

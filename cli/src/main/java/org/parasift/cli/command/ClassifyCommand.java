@@ -98,7 +98,7 @@ final class ClassifyCommand extends Verb {
         if (!(document instanceof Document.Text text)) {
             return records.of((Document.Failed) document);
         }
-        CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
+        CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
         return records.of(text, result);
     }

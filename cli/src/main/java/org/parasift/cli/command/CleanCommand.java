@@ -254,7 +254,7 @@ final class CleanCommand extends Verb {
         if (!(document instanceof Document.Text text)) {
             return new Cleaned(null, () -> records.of((Document.Failed) document));
         }
-        CleanedArticle result = cleaner.forSite(text::site).clean(text.article());
+        CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
         if (removed != null || report.isWanted()) {
             result.removed(); // computes the reasons while this thread still holds the article's features
@@ -271,10 +271,7 @@ final class CleanCommand extends Verb {
         if (!(document instanceof Document.Text text)) {
             summary.addFailure();
         } else if (report.isWanted()) {
-            summary.add(
-                    text.id(),
-                    text.site(),
-                    result == null ? cleaner.forSite(text::site).clean(text.article()) : result);
+            summary.add(text.id(), text.site(), result == null ? text.clean(cleaner) : result);
         }
     }
 

@@ -93,7 +93,7 @@ final class ExplainCommand extends Verb {
         }
         StringBuilder text = new StringBuilder();
         IntFunction<List<String>> around = context.of(document.article());
-        ParagraphClassifier own = classifier.forSite(document::site);
+        ParagraphClassifier own = classifier.forSite(document::site).withTitle(document::title);
         List<Explanation> explanations = paragraph == null
                 ? own.explain(document.article())
                 : List.of(own.explain(document.article(), paragraph));

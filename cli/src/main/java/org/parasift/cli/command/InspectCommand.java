@@ -62,6 +62,10 @@ final class InspectCommand extends Verb {
                         ? "P(" + spam + "): " + Figures.thresholds(model.policy())
                         : "none: there is no label " + spam)
                 + "\n");
+        model.topicModel()
+                .ifPresent(topic -> text.append("topic        P(geopolitics): other below "
+                        + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())
+                        + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
         text.append("\nrecipe\n").append(model.recipe().toString().indent(2));
         text.append("\nmanifest\n");
         model.manifest().forEach((key, value) -> {

@@ -29,11 +29,16 @@ public final class ModelOption {
             description = "The model, such as one that train wrote; - for standard input (default: built-in).")
     private @Nullable Path model;
 
-    @Option(
-            names = "--any-subject",
-            description =
-                    "Articles may be about anything: the built-in model then leaves alone what is not geopolitics.")
+    @Option(names = "--any-subject", description = "Keep articles on any topic and remove only their boilerplate.")
     private boolean anySubject;
+
+    @Option(
+            names = "--subject-threshold",
+            paramLabel = "P",
+            converter = OptionValues.Probability.class,
+            description =
+                    "Drop articles whose probability of geopolitics is below P; lower values keep more (default: the model's).")
+    private @Nullable Double subjectThreshold;
 
     /** The built-in model unless the user names another one. */
     public ModelOption() {}
@@ -67,6 +72,14 @@ public final class ModelOption {
     /** Reads the model, opening a named file with the given loader. */
     public Model read(Console console, Loader loader) throws IOException {
         Model read = readAsItIs(console, loader);
+        if (subjectThreshold != null) {
+            if (read.topicModel().isEmpty()) {
+                throw new NoModelException(
+                        shown()
+                                + ": --subject-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
+            }
+            read = read.withSubjectThreshold(subjectThreshold);
+        }
         return anySubject ? read.anySubject() : read;
     }
 
@@ -121,7 +134,8 @@ public final class ModelOption {
     /** Tells models apart; one line. */
     public static String fingerprint(Model model) {
         CRC32C sum = new CRC32C();
-        String text = model.manifest() + " " + model.policy() + " " + model.calibration();
+        String text = model.manifest() + " " + model.policy() + " " + model.calibration()
+                + model.topicModel().map(topic -> " " + topic.threshold()).orElse("");
         sum.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(sum.getValue());
     }

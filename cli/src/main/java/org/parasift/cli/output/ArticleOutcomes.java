@@ -88,7 +88,7 @@ public final class ArticleOutcomes {
         for (Verdict verdict : verdicts) {
             int chars = verdict.paragraph().length();
             dropped += verdict.decision() == Decision.DROP ? chars : 0;
-            subject += verdict.basis() == Basis.SUBJECT ? chars : 0;
+            subject += verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT ? chars : 0;
         }
         forSubject += 2 * subject > dropped ? 1 : 0;
     }

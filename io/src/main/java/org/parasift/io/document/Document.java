@@ -4,11 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.Site;
 import org.parasift.train.io.TableRow;
+import org.parasift.train.io.Title;
 
 /** One record of input: an article, or the reason why there is none. */
 public sealed interface Document {
@@ -34,6 +37,25 @@ public sealed interface Document {
     record Text(String id, Article article, Origin origin) implements Document {
         /** The site that it is of, see {@link Site}; empty if nothing tells. */
         public String site() {
+            return Site.of(members(), id, origin.folder());
+        }
+
+        /** {@return the record's <code>title</code> or <code>headline</code> field, or an empty string} */
+        public String title() {
+            return Title.of(members());
+        }
+
+        /**
+         * Cleans the article, using the record's site and title.
+         *
+         * @param cleaner the cleaner
+         * @return the result
+         */
+        public CleanedArticle clean(ArticleCleaner cleaner) {
+            return cleaner.forSite(this::site).withTitle(this::title).clean(article);
+        }
+
+        private Map<String, String> members() {
             Map<String, String> members = new LinkedHashMap<>();
             origin.json().ifPresent(line -> line.tree().properties().stream()
                     .filter(member ->
@@ -45,7 +67,7 @@ public sealed interface Document {
                     members.putIfAbsent(row.header().names().get(i), row.cell(i));
                 }
             });
-            return Site.of(members, id, origin.folder());
+            return members;
         }
 
         /** The same for labelled data, which is divided by the column {@code site} as it is written. */

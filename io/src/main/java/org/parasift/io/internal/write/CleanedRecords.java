@@ -45,7 +45,7 @@ public final class CleanedRecords {
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
         JsonWriter ours =
-                JsonRecords.withOutcome(JsonRecords.ok(text).put("removed", result.removedCount()), result.outcome());
+                JsonRecords.withArticleResult(JsonRecords.ok(text).put("removed", result.removedCount()), result);
         return new Entry(
                 json ? JsonRecords.done(text, Optional.of(rest), ours) : plain,
                 logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.JsonObject;
@@ -28,6 +29,18 @@ public final class JsonRecords {
     /** Adds what becomes of the article as a whole, unless it is as usual. */
     public static JsonWriter withOutcome(JsonWriter ours, Outcome outcome) {
         return outcome == Outcome.USUAL ? ours : ours.put("outcome", outcome.field());
+    }
+
+    /** Adds the outcome and, if the model has a topic model, the topic and the probability of geopolitics. */
+    static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
+        withOutcome(ours, result.outcome());
+        result.topic().ifPresent(topic -> ours.put("topic", topic.status().field())
+                .putJson(
+                        "geopolitics",
+                        topic.probability().isPresent()
+                                ? Decimals.probability(topic.probability().getAsDouble())
+                                : "null"));
+        return ours;
     }
 
     /** A processed record, with another text if one is given. */

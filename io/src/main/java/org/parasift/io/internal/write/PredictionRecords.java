@@ -95,9 +95,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
                     .put("text", document.article().text(verdict.paragraph())));
         }
         return JsonRecords.done(
-                document,
-                Optional.empty(),
-                JsonRecords.withOutcome(ours.put("paragraphs", paragraphs), result.outcome()));
+                document, Optional.empty(), JsonRecords.withArticleResult(ours.put("paragraphs", paragraphs), result));
     }
 
     private String aligned(Document.Text document, CleanedArticle result) {

@@ -1,0 +1,31 @@
+package org.parasift.train.io;
+
+import java.util.List;
+import java.util.Map;
+
+/** Finds an article's title among the fields of its record. */
+public final class Title {
+    /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
+    private static final List<String> NAMES = List.of("title", "headline", "articletitle", "newstitle", "pagetitle");
+
+    private Title() {}
+
+    /**
+     * Selects the title.
+     *
+     * @param fields the record's text values by field name
+     * @return the first title that is not blank, or an empty string
+     */
+    public static String of(Map<String, String> fields) {
+        String title = "";
+        int best = NAMES.size();
+        for (Map.Entry<String, String> field : fields.entrySet()) {
+            int rank = NAMES.indexOf(FieldNames.plain(field.getKey()));
+            if (rank >= 0 && rank < best && !field.getValue().isBlank()) {
+                best = rank;
+                title = field.getValue();
+            }
+        }
+        return title;
+    }
+}
