@@ -2,26 +2,35 @@ package org.parasift.bench;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.parasift.bench.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Makes the pages of a report again, or holds two reports against each other, without measuring. */
+/** Renders or compares stored reports without measuring anything. */
 @Command(
         name = "render",
-        description = "Writes the pages of a report again beside it; with --against, compares two reports.",
+        description = "Renders stored reports as Markdown and HTML, or compares two speed reports.",
         sortOptions = false,
-        footer = {"", "Examples:", "  parasift bench render new.json --against old.json"})
+        footer = {
+            "",
+            "Examples:",
+            "  parasift bench render bench/reports",
+            "  parasift bench render new.json --against old.json"
+        })
 final class RenderCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "REPORT.json", description = "A report of an earlier run.")
+    @Parameters(
+            paramLabel = "REPORT.json|DIR",
+            description = "A stored report, or a folder of them. A folder also gets index.html and index.md.")
     private Path file = Path.of("");
 
     @Mixin
@@ -30,9 +39,18 @@ final class RenderCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
-        Report report = Report.read(file);
-        String stem = String.valueOf(file.getFileName()).replaceFirst("\\.json$", "");
-        new Reports(file.toAbsolutePath().resolveSibling("")).writePages(stem, report);
-        return comparison.compare(comparison.earlier(), report, terminal);
+        Report before = comparison.earlier();
+        if (Files.isDirectory(file)) {
+            if (before != null) {
+                throw new ParameterException(
+                        spec.commandLine(), "--against requires a report, but " + file + " is a folder");
+            }
+            int count = new Reports(file).renderAll();
+            terminal.println(
+                    "rendered " + count + (count == 1 ? " report: " : " reports: ") + file.resolve("index.html"));
+            return 0;
+        }
+        new Reports(file.toAbsolutePath().resolveSibling("")).render(file);
+        return before == null ? 0 : comparison.compare(before, Report.read(file), terminal);
     }
 }

@@ -4,56 +4,75 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.bench.report.BenchException;
+import org.parasift.bench.report.IndexPage;
 import org.parasift.bench.report.Report;
-import org.parasift.bench.report.ReportPage;
 import org.parasift.bench.report.ScoreReport;
-import org.parasift.bench.report.SpeedPage;
+import org.parasift.bench.report.StoredReport;
 import org.parasift.train.io.AtomicFile;
 
-/** The folder in which reports lie. */
+/** A folder of reports. Pages are always rendered from the stored JSON, so rendering them again gives the same bytes. */
 record Reports(Path folder) {
-    /** The folder asked for, else {@code bench/reports} for what is worth keeping and {@code bench/target/reports}. */
-    static Reports in(@Nullable Path asked, boolean worthKeeping) {
-        String usual = worthKeeping ? "bench/reports" : "bench/target/reports";
-        return new Reports(asked == null ? root().resolve(usual) : asked);
+    /** Returns the requested folder, or by default {@code bench/reports} for full runs and {@code bench/target/reports}. */
+    static Reports in(@Nullable Path requested, boolean fullRun) {
+        String standard = fullRun ? "bench/reports" : "bench/target/reports";
+        return new Reports(requested == null ? root().resolve(standard) : requested);
     }
 
-    /** The project's folder as the launcher gives it, else where we are. */
+    /** Returns the project folder that the launcher sets, or the working directory. */
     static Path root() {
         return Path.of(System.getProperty("parasift.root", ""));
     }
 
-    /** Writes {@code stem.json} and its pages, and prints what is on them. */
+    /** Writes {@code stem.json} and its pages, and prints the report. */
     void write(String stem, Report report, PrintWriter out) throws IOException {
-        report.write(folder.resolve(stem + ".json"));
-        out.print(writePages(stem, report));
+        Path json = folder.resolve(stem + ".json");
+        report.write(json);
+        out.print(render(json).page().markdown());
         out.println();
         out.println("report: " + folder.resolve(stem + ".html"));
     }
 
-    /** Writes {@code stem.md} and {@code stem.html}, and returns the former. */
-    String writePages(String stem, Report report) throws IOException {
-        ReportPage page = SpeedPage.of(report);
-        String markdown = page.markdown();
-        AtomicFile.write(folder.resolve(stem + ".md"), markdown);
-        AtomicFile.write(folder.resolve(stem + ".html"), page.html());
-        return markdown;
+    /** Writes {@code NAME.json} and its pages, and returns the Markdown page. */
+    String write(ScoreReport report, Map<String, String> conditions) throws IOException {
+        Path json = folder.resolve(report.name() + ".json");
+        AtomicFile.write(json, report.json(conditions));
+        return render(json).page().markdownWithCharts(report.name());
     }
 
-    /**
-     * Writes {@code quality.json} and {@code quality.md}, or what else the report is called, the latter with the notes of
-     * {@code quality-notes.md} if there are any, and returns the page.
-     */
-    String write(ScoreReport report, Map<String, String> conditions) throws IOException {
-        Path notes = folder.resolve(report.name() + "-notes.md");
-        String page = report.page(conditions).markdown()
-                + (Files.exists(notes)
-                        ? "\n## Notes\n\n" + Files.readString(notes).strip() + "\n"
-                        : "");
-        AtomicFile.write(folder.resolve(report.name() + ".md"), page);
-        AtomicFile.write(folder.resolve(report.name() + ".json"), report.json(conditions));
-        return page;
+    /** Writes the Markdown page, its charts and the HTML page of a stored report. */
+    StoredReport render(Path json) throws IOException {
+        StoredReport report = StoredReport.read(json);
+        String stem = report.stem();
+        for (Map.Entry<String, String> chart : report.page().charts(stem).entrySet()) {
+            AtomicFile.write(folder.resolve(chart.getKey()), chart.getValue());
+        }
+        AtomicFile.write(folder.resolve(stem + ".md"), report.page().markdownWithCharts(stem));
+        AtomicFile.write(folder.resolve(stem + ".html"), report.page().html());
+        return report;
+    }
+
+    /** Renders every report in the folder, writes {@code index.md} and {@code index.html}, and returns the count. */
+    int renderAll() throws IOException {
+        List<StoredReport> reports = new ArrayList<>();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path json : files.filter(file -> file.toString().endsWith(".json"))
+                    .sorted()
+                    .toList()) {
+                reports.add(render(json));
+            }
+        }
+        if (reports.isEmpty()) {
+            throw new BenchException(folder + ": contains no .json report");
+        }
+        IndexPage index = new IndexPage(reports);
+        AtomicFile.write(folder.resolve("index.md"), index.markdown());
+        AtomicFile.write(folder.resolve("index.html"), index.html());
+        return reports.size();
     }
 }

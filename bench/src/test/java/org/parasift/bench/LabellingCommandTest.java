@@ -69,7 +69,7 @@ class LabellingCommandTest {
         assertThat(tables.get(0).path("rows"))
                 .allSatisfy(row -> assertThat(row.path("F1, chosen").asDouble()).isBetween(0.0, 1.0));
         assertThat(tables.get(1).path("rows")).hasSize(1);
-        assertThat(out.toString()).contains("What chosen articles teach").doesNotContain("Mug of the day");
+        assertThat(out.toString()).contains("# Labelling order").doesNotContain("Mug of the day");
     }
 
     @Test

@@ -1,8 +1,9 @@
 package org.parasift.bench.report;
 
+import java.util.List;
 import java.util.Locale;
 
-/** Numbers as reports print them: three digits that matter, thousands apart. */
+/** Formats numbers with three significant digits and thousands separators. */
 final class Numbers {
     private Numbers() {}
 
@@ -16,7 +17,7 @@ final class Numbers {
         return String.format(Locale.ROOT, format, value);
     }
 
-    /** Bytes allocated: below a twentieth of a byte it is the measuring itself, and nothing is said of what was not measured. */
+    /** Formats allocated bytes. Less than 0.05 is profiler overhead, and a negative value means not measured. */
     static String bytes(double bytes) {
         if (bytes < 0) {
             return "–";
@@ -34,7 +35,7 @@ final class Numbers {
                 : perSecond >= 1e3 ? plain(perSecond / 1e3) + " k" : plain(perSecond);
     }
 
-    /** {@code ±3.1}; where the whisker is lopsided, {@code 45.0–51.2}; of a single run nothing is known. */
+    /** {@code ±3.1}; {@code 45.0–51.2} for an asymmetric interval. */
     static String whisker(Measurement m) {
         if (m.low() == m.high()) {
             return "one run";
@@ -44,12 +45,20 @@ final class Numbers {
         return Math.abs(up - down) < 0.01 * m.value() ? "±" + plain(up) : plain(m.low()) + "–" + plain(m.high());
     }
 
+    /** {@code a, b and c}. */
+    static String list(List<String> items) {
+        int last = items.size() - 1;
+        return last < 1
+                ? String.join("", items)
+                : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
+    }
+
     /** {@code 4.05×}. */
     static String ratio(double ratio) {
         return plain(ratio) + "×";
     }
 
-    /** The ratio's range when both ends of both whiskers meet: {@code 3.9–4.2×}; of single runs nothing is known. */
+    /** The range of a ratio over both intervals, {@code 3.9–4.2×}; empty for single runs. */
     static String ratioRange(Measurement ours, Measurement peer) {
         if (ours.low() == ours.high() && peer.low() == peer.high()) {
             return "";

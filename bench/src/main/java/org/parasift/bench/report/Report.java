@@ -15,8 +15,8 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.JsonWriter;
 
 /**
- * A run: its conditions, its measurements in their order, and the raw results that they were made from, unaltered:
- * JMH's own JSON, or the single runs of whole processes.
+ * A speed benchmark run: its conditions, its measurements and the raw results, which are JMH's JSON or the individual runs
+ * of whole processes.
  */
 public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -28,14 +28,18 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
     /**
      * Reads a report.
      *
-     * @throws BenchException if the file is no report
+     * @throws BenchException if the file is not a speed report
      */
     public static Report read(Path file) throws IOException {
         try {
             return JSON.readValue(Files.readString(file), Report.class);
         } catch (JacksonException e) {
-            throw new BenchException(file + ": not a report of parasift bench (" + e.getOriginalMessage() + ")", e);
+            throw notAReport(file, e.getOriginalMessage(), e);
         }
+    }
+
+    static BenchException notAReport(Path file, String reason, Exception cause) {
+        return new BenchException(file + ": not a report of parasift bench (" + reason + ")", cause);
     }
 
     /** Writes the report; the same report gives the same bytes. */
@@ -43,7 +47,7 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
         AtomicFile.write(file, JsonWriter.indented(this));
     }
 
-    /** The measurements by group, fastest first. */
+    /** Returns the measurements by group, fastest first. */
     public Map<String, List<Measurement>> groups() {
         Map<String, List<Measurement>> groups = new LinkedHashMap<>();
         for (Measurement measurement : measurements) {
@@ -55,7 +59,7 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
         return groups;
     }
 
-    /** What the others of a group are divided by: ours that is called just parasift, else our fastest, else the fastest. */
+    /** Returns the reference for speedups: the one named parasift, or else our fastest, or else the fastest. */
     static Measurement yardstick(List<Measurement> fastestFirst) {
         return fastestFirst.stream()
                 .filter(m -> m.ours() && m.name().equals("parasift"))

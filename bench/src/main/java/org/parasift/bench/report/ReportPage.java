@@ -1,40 +1,133 @@
 package org.parasift.bench.report;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.commonmark.Extension;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+import org.parasift.train.report.internal.Html;
 
 /**
- * A report for people: every report of the benchmarks is written by this class, as Markdown or as one HTML file that
- * needs no other. Its text holds for all tables; conditions are name and value of what is to be known of the run.
+ * Lays out a benchmark report as Markdown or as one self-contained HTML file: the finding first, then the charts and tables,
+ * the notes, and the machine details last.
+ *
+ * @param text an introduction that applies to all tables; backticks mark code
+ * @param conditions the machine, method and input, by name
+ * @param finding the main result in one sentence, or empty
+ * @param notes Markdown, or empty
  */
-public record ReportPage(String title, String text, Map<String, String> conditions, List<Table> tables) {
-    private static final String STYLE = "body { margin: 1rem; font: 1rem/1.5 system-ui, sans-serif } "
-            + "table { border-collapse: collapse; display: block; overflow-x: auto; font-size: .85rem } "
-            + "th, td { padding: .3rem .5rem; border-bottom: 1px solid #8886; text-align: left } "
-            + ".number { text-align: right; white-space: nowrap }";
+public record ReportPage(
+        String title, String text, Map<String, String> conditions, List<Table> tables, String finding, String notes) {
+    private static final String DETAILS = "Machine and method";
+    private static final List<Extension> TABLES = List.of(TablesExtension.create());
 
     public ReportPage {
         conditions = Collections.unmodifiableMap(new LinkedHashMap<>(conditions));
         tables = List.copyOf(tables);
     }
 
+    /** Creates a page without a finding or notes. */
+    public ReportPage(String title, String text, Map<String, String> conditions, List<Table> tables) {
+        this(title, text, conditions, tables, "", "");
+    }
+
+    /** Returns a copy with the given Markdown notes. */
+    public ReportPage withNotes(String markdown) {
+        return new ReportPage(title, text, conditions, tables, finding, markdown.strip());
+    }
+
+    /** Returns the page as Markdown without charts. */
     public String markdown() {
-        StringBuilder page = new StringBuilder("# " + title + "\n\n" + text + "\n\n");
-        conditions.forEach((name, value) -> page.append("- " + name + ": " + value + "\n"));
-        tables.forEach(table -> page.append('\n').append(table.markdown()));
+        return markdown("", false);
+    }
+
+    /** Returns the page as Markdown that embeds the files of {@link #charts}. */
+    public String markdownWithCharts(String stem) {
+        return markdown(stem, true);
+    }
+
+    /** Returns the SVG file of each chart by its path relative to the Markdown page. */
+    public Map<String, String> charts(String stem) {
+        Map<String, String> files = new LinkedHashMap<>();
+        for (int i = 0; i < tables.size(); i++) {
+            String path = chartPath(stem, i);
+            tables.get(i).chart().ifPresent(chart -> files.put(path, chart.svgFile()));
+        }
+        return files;
+    }
+
+    private static String chartPath(String stem, int table) {
+        return "charts/" + stem + "-" + (table + 1) + ".svg";
+    }
+
+    private String markdown(String stem, boolean withCharts) {
+        StringBuilder page = new StringBuilder("# " + markdown(title) + "\n\n");
+        if (!finding.isEmpty()) {
+            page.append("**").append(markdown(finding)).append("**\n\n");
+        }
+        page.append(markdown(text)).append('\n');
+        for (int i = 0; i < tables.size(); i++) {
+            String path = chartPath(link(stem), i);
+            String image = tables.get(i)
+                    .chart()
+                    .filter(chart -> withCharts)
+                    .map(chart -> "![Bar chart: " + markdown(chart.axis()) + "](" + path + ")\n\n")
+                    .orElse("");
+            page.append('\n').append(tables.get(i).markdown(image));
+        }
+        if (!notes.isEmpty()) {
+            page.append("\n## Notes\n\n").append(notes).append('\n');
+        }
+        page.append("\n## " + DETAILS + "\n\n");
+        conditions.forEach((name, value) -> page.append("- " + markdown(name + ": " + value) + "\n"));
         return page.toString();
     }
 
+    /** Returns the page as HTML with inline charts and styles. */
     public String html() {
-        String heading = Table.escape(title);
-        StringBuilder page = new StringBuilder("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-                + "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" + heading + "</title>\n<style>" + STYLE
-                + "</style>\n</head>\n<body>\n<h1>" + heading + "</h1>\n<p>" + Table.escape(text) + "</p>\n<ul>\n");
-        conditions.forEach((name, value) -> page.append("<li>" + Table.escape(name + ": " + value) + "</li>\n"));
-        page.append("</ul>\n");
+        StringBuilder page = new StringBuilder(paragraph("<p class=\"lead\">", finding));
+        page.append(paragraph("<p class=\"note\">", text));
         tables.forEach(table -> page.append(table.html()));
-        return page.append("</body>\n</html>\n").toString();
+        if (!notes.isEmpty()) {
+            page.append("<h2>Notes</h2>\n").append(notesHtml());
+        }
+        page.append("<h2>" + DETAILS + "</h2>\n<dl class=\"facts\">\n");
+        conditions.forEach(
+                (name, value) -> page.append("<dt>" + Html.escape(name) + "</dt><dd>" + inline(value) + "</dd>\n"));
+        return Html.page(title, page.append("</dl>").toString());
+    }
+
+    private String notesHtml() {
+        return HtmlRenderer.builder()
+                .extensions(TABLES)
+                .escapeHtml(true)
+                .sanitizeUrls(true)
+                .build()
+                .render(Parser.builder().extensions(TABLES).build().parse(notes))
+                .replace("<table>", "<div class=\"scroll\"><table class=\"results\">")
+                .replace("</table>", "</table></div>");
+    }
+
+    static String paragraph(String startTag, String text) {
+        return text.isEmpty() ? "" : startTag + inline(text) + "</p>\n";
+    }
+
+    private static String inline(String text) {
+        return Html.escape(text).replaceAll("`([^`]+)`", "<code>$1</code>");
+    }
+
+    /** Escapes text so that Markdown shows no HTML, link or image in it. */
+    static String markdown(String text) {
+        return text.replace("<", "&lt;").replace("](", "]\\(");
+    }
+
+    /** Encodes a file name for a relative link. */
+    static String link(String name) {
+        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -1,73 +1,190 @@
 package org.parasift.bench.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.parasift.train.report.internal.BarChart;
 
-/** Lays out a {@link Report} of speeds: the conditions of the run, then one table a question. */
+/** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
 public final class SpeedPage {
     private SpeedPage() {}
 
+    /** Lays out a report. */
     public static ReportPage of(Report report) {
+        Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
+        report.groups().values().forEach(group -> byQuestion
+                .computeIfAbsent(benchmark(group.get(0)) + group.get(0).question(), first -> new ArrayList<>())
+                .add(group));
+        List<List<List<Measurement>>> sections = new ArrayList<>(byQuestion.values());
+        sections.sort(Comparator.comparingInt(
+                section -> rank(report.run(), section.get(0).get(0))));
         List<Table> tables = new ArrayList<>();
-        report.groups().forEach((name, group) -> tables.add(table(name, group)));
+        for (List<List<Measurement>> section : sections) {
+            String name = section.size() == 1
+                    ? section.get(0).get(0).group()
+                    : benchmark(section.get(0).get(0));
+            tables.add(table(section, (tables.isEmpty() ? "" : finding(section) + " ") + "Benchmark: `" + name + "`."));
+        }
+        boolean programs = report.measurements().stream().allMatch(SpeedPage::isProgram);
+        String text = (programs
+                        ? "Bars show the median of whole processes, including start-up. Error bars span the slowest to the fastest run."
+                        : "Bars show the mean. Error bars are JMH's 99.9% confidence intervals, or the range of fewer than six samples.")
+                + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
         return new ReportPage(
-                "Bench: " + report.run().title(),
-                "Only ratios inside one table mean something: all its rows were measured in the same run.",
+                title(report.run(), tables),
+                text,
                 conditions(report.run()),
-                tables);
+                tables,
+                sections.isEmpty() ? "" : finding(sections.get(0)),
+                "");
     }
 
-    private static Map<String, String> conditions(RunInfo run) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        lines.put("Measured", run.date());
-        lines.put("Commit", run.commit());
-        lines.put("Machine", run.cpu() + ", " + run.cores() + " cores, " + run.memory() + ", " + run.os());
-        lines.put("Load before", run.load());
-        lines.put("JDK", run.jdk());
-        lines.put("Flags", run.flags());
-        lines.put("Method", run.method());
-        lines.put("Input", run.input());
-        lines.put(
-                "Peers",
-                run.versions().entrySet().stream()
-                        .map(entry -> entry.getKey() + " " + entry.getValue())
-                        .collect(Collectors.joining(", ")));
-        return lines;
+    /** Names the page after its first section, the dataset of an end-to-end run, and the JDK. */
+    private static String title(RunInfo run, List<Table> tables) {
+        String dataset =
+                run.title().startsWith("whole programs, ") ? run.title().split(", ", 2)[1] + ", " : "";
+        return (tables.isEmpty() ? run.title() : tables.get(0).title()) + " (" + dataset
+                + run.jdk().replaceFirst(".* VM (\\d+).*", "JDK $1") + ")";
     }
 
-    private static Table table(String name, List<Measurement> group) {
-        Measurement yardstick = Report.yardstick(group);
-        String items = group.get(0).items();
-        // Of whole programs it is not known what they allocate, and the range of their seconds is a column of its own.
-        boolean programs = group.stream().allMatch(m -> m.bytesPerOp() < 0);
+    /** Sorts benchmarks as they were named on the command line, and prediction before training. */
+    private static int rank(RunInfo run, Measurement first) {
+        if (first.group().equals("EndToEnd predict")) {
+            return -1;
+        }
+        int named =
+                run.title().toLowerCase(Locale.ROOT).indexOf(benchmark(first).toLowerCase(Locale.ROOT));
+        return named < 0 ? Integer.MAX_VALUE : named;
+    }
+
+    private static String finding(List<List<Measurement>> section) {
+        List<String> speeds = new ArrayList<>();
+        DoubleSummaryStatistics ratios = new DoubleSummaryStatistics();
+        boolean overlap = false;
+        for (List<Measurement> group : section) {
+            Measurement ours = Report.yardstick(group);
+            speeds.add(Numbers.plain(ours.value()) + " " + ours.unit()
+                    + (section.size() == 1 ? "" : " (" + variant(ours) + ")"));
+            Optional<Measurement> best = fastestBaseline(group);
+            if (best.isPresent()) {
+                ratios.accept(ours.value() / best.get().value());
+                overlap |= best.get().low() <= ours.high()
+                        && ours.low() <= best.get().high();
+            }
+        }
+        Measurement ours = Report.yardstick(section.get(0));
+        String name = ours.label().matches("(?i)parasift[^,]*") ? ours.label() : "“" + ours.label() + "”";
+        String sentence = name.replaceFirst("^parasift.*", "`$0`") + " runs at " + Numbers.list(speeds);
+        if (ratios.getCount() == 0) {
+            return sentence + ".";
+        }
+        List<String> baselines = section.stream()
+                .flatMap(group -> fastestBaseline(group).stream())
+                .map(Measurement::label)
+                .distinct()
+                .toList();
+        return sentence + ", " + (ratios.getCount() == 1 ? "" : Numbers.ratio(ratios.getMin()) + " to ")
+                + Numbers.ratio(ratios.getMax()) + " the speed of the fastest baseline"
+                + (baselines.size() == 1 ? " (" + baselines.get(0) + ")" : "")
+                + (!overlap ? "." : section.size() == 1 ? "; their error bars overlap." : "; some error bars overlap.");
+    }
+
+    private static Optional<Measurement> fastestBaseline(List<Measurement> fastestFirst) {
+        return Report.yardstick(fastestFirst).ours()
+                ? fastestFirst.stream().filter(m -> !m.ours()).findFirst()
+                : Optional.empty();
+    }
+
+    private static Table table(List<List<Measurement>> section, String text) {
+        List<Measurement> all = section.stream().flatMap(List::stream).toList();
+        Measurement first = all.get(0);
+        Map<String, Function<Measurement, String>> columns = columns(all);
+        boolean variants = section.size() > 1;
+        List<List<Object>> rows = new ArrayList<>();
+        List<BarChart.Bar> bars = new ArrayList<>();
+        for (List<Measurement> group : section) {
+            Measurement yardstick = Report.yardstick(group);
+            for (Measurement m : group) {
+                String variant = variants ? variant(m) : "";
+                List<Object> row = new ArrayList<>(variants ? List.of(variant) : List.of());
+                row.add(m.ours() ? TableValue.strong(m.label()) : m.label());
+                columns.values().forEach(column -> row.add(TableValue.formatted(column.apply(m))));
+                boolean same = m.equals(yardstick);
+                row.add(TableValue.formatted(same ? "1" : Numbers.ratio(yardstick.value() / m.value())));
+                row.add(TableValue.formatted(same ? "" : Numbers.ratioRange(yardstick, m)));
+                rows.add(row);
+                bars.add(new BarChart.Bar(
+                        variant, m.label(), m.value(), m.low(), m.high(), Numbers.plain(m.value()), m.ours()));
+            }
+        }
+        String head = (variants ? "Variant | " : "") + "System | " + String.join(" | ", columns.keySet())
+                + (all.stream().anyMatch(Measurement::ours) ? " | Speedup" : " | Speedup of the first") + " | Range";
+        return new Table(first.question(), text, head, rows)
+                .withChart(new BarChart("Throughput (" + first.unit() + "), higher is better", bars));
+    }
+
+    private static Map<String, Function<Measurement, String>> columns(List<Measurement> all) {
+        String items = all.get(0).items();
+        // Whole programs have no allocation figures, and their range is part of the "seconds" column.
+        boolean programs = all.stream().allMatch(SpeedPage::isProgram);
         Map<String, Function<Measurement, String>> columns = new LinkedHashMap<>();
-        columns.put(group.get(0).unit(), m -> Numbers.plain(m.value()));
+        columns.put(all.get(0).unit(), m -> Numbers.plain(m.value()));
         if (!programs) {
-            columns.put("±", Numbers::whisker);
+            columns.put("Error", Numbers::whisker);
         }
         columns.put(items + "/s", m -> Numbers.rate(m.itemsPerSecond()));
         if (!programs) {
             columns.put("B/op", m -> Numbers.bytes(m.bytesPerOp()));
             columns.put("B/" + items.replaceFirst("s$", ""), m -> Numbers.bytes(m.bytesPerItem()));
         }
-        group.stream()
+        all.stream()
                 .flatMap(m -> m.more().keySet().stream())
                 .sorted()
-                .forEach(title -> columns.put(title, m -> m.more().getOrDefault(title, "–")));
-        columns.put(
-                yardstick.ours() ? "we are" : "against the first",
-                m -> m.equals(yardstick) ? "1" : Numbers.ratio(yardstick.value() / m.value()));
-        columns.put("range", m -> m.equals(yardstick) ? "" : Numbers.ratioRange(yardstick, m));
-        List<List<Object>> rows = new ArrayList<>();
-        for (Measurement m : group) {
-            List<Object> row = new ArrayList<>(List.of(m.ours() ? TableValue.strong(m.label()) : m.label()));
-            columns.values().forEach(column -> row.add(TableValue.formatted(column.apply(m))));
-            rows.add(row);
+                .forEach(key -> columns.put(
+                        key.equals("right") ? "accuracy" : key, m -> m.more().getOrDefault(key, "–")));
+        return columns;
+    }
+
+    private static boolean isProgram(Measurement m) {
+        return m.bytesPerOp() < 0;
+    }
+
+    /** Returns {@code Scripts} for the group {@code Scripts RUSSIAN}. */
+    private static String benchmark(Measurement m) {
+        return m.group().split(" ", 2)[0];
+    }
+
+    /** Returns {@code Russian} for the group {@code Scripts RUSSIAN}. */
+    private static String variant(Measurement m) {
+        String name = m.group().substring(benchmark(m).length()).strip();
+        if (name.matches("[A-Z]+")) {
+            return name.charAt(0) + name.substring(1).toLowerCase(Locale.ROOT);
         }
-        return new Table(name, group.get(0).question(), " | " + String.join(" | ", columns.keySet()), rows);
+        return name.isEmpty() ? "generated text" : name;
+    }
+
+    private static Map<String, String> conditions(RunInfo run) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        lines.put("Input", run.input());
+        lines.put("Method", run.method());
+        lines.put("Measured", run.date());
+        lines.put("Commit", run.commit());
+        lines.put("Machine", run.cpu() + ", " + run.cores() + " cores, " + run.memory() + ", " + run.os());
+        lines.put("Load average before the run", run.load());
+        lines.put("JDK", run.jdk());
+        lines.put("JVM flags", run.flags());
+        lines.put(
+                "Libraries",
+                run.versions().entrySet().stream()
+                        .map(entry -> entry.getKey() + " " + entry.getValue())
+                        .collect(Collectors.joining(", ")));
+        return lines;
     }
 }

@@ -1,15 +1,24 @@
 package org.parasift.bench.report;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.parasift.bench.report.TableValue.Estimate;
+import org.parasift.train.report.internal.BarChart;
+import org.parasift.train.report.internal.Html;
 
 /**
- * One table of a report, written as Markdown, HTML and JSON. Columns that hold only numbers are aligned right. The text
- * is to be known before reading it, and may be empty.
+ * One section of a report: a heading, an introduction, an optional chart and a table. Numeric columns are right-aligned.
+ *
+ * @param text the introduction, which may be empty; backticks mark code
  */
-public record Table(String title, String text, List<String> head, List<List<TableValue>> rows) {
+public record Table(
+        String title, String text, List<String> head, List<List<TableValue>> rows, Optional<BarChart> chart) {
+    /** Longer cells make their column wrap on narrow screens. */
+    private static final int SHORT_CELL = 24;
+
     public Table {
         head = List.copyOf(head);
         rows = rows.stream().map(List::copyOf).toList();
@@ -20,10 +29,15 @@ public record Table(String title, String text, List<String> head, List<List<Tabl
         }
     }
 
+    /** Creates a table without a chart. */
+    public Table(String title, String text, List<String> head, List<List<TableValue>> rows) {
+        this(title, text, head, rows, Optional.empty());
+    }
+
     /**
-     * A table of plain values, see {@link TableValue#of}.
+     * Creates a table from plain values; see {@link TableValue#of}.
      *
-     * @param head the names of the columns, as in Markdown: {@code set | rows | F1}
+     * @param head the column names, separated as in Markdown: {@code set | rows | F1}
      */
     public Table(String title, String text, String head, List<List<Object>> rows) {
         this(
@@ -35,13 +49,67 @@ public record Table(String title, String text, List<String> head, List<List<Tabl
                         .toList());
     }
 
-    /** The table with its heading. */
-    public String markdown() {
-        StringBuilder page = new StringBuilder("## ").append(title).append("\n\n");
-        if (!text.isEmpty()) {
-            page.append(text).append("\n\n");
+    /**
+     * Adds a bar chart with one bar for each row that has a number in {@code valueColumn}. An {@link Estimate} gets an error
+     * bar. A bar is highlighted if its label is {@linkplain TableValue#strong bold} or starts with "Parasift".
+     */
+    public Table withChart(String axis, String valueColumn, String labelColumn) {
+        return withChart(new BarChart(axis, bars(valueColumn, labelColumn, Optional.empty())));
+    }
+
+    /** Adds a bar chart in which consecutive rows with the same value in {@code groupColumn} share a heading. */
+    public Table withChart(String axis, String valueColumn, String labelColumn, String groupColumn) {
+        return withChart(new BarChart(axis, bars(valueColumn, labelColumn, Optional.of(groupColumn))));
+    }
+
+    /** Adds a chart of arbitrary bars. A chart without bars is omitted. */
+    public Table withChart(BarChart bars) {
+        return new Table(title, text, head, rows, bars.bars().isEmpty() ? Optional.empty() : Optional.of(bars));
+    }
+
+    private List<BarChart.Bar> bars(String valueColumn, String labelColumn, Optional<String> groupColumn) {
+        List<BarChart.Bar> bars = new ArrayList<>();
+        for (List<TableValue> row : rows) {
+            TableValue label = cell(row, labelColumn);
+            TableValue value = cell(row, valueColumn);
+            value.estimate()
+                    .ifPresent(of -> bars.add(new BarChart.Bar(
+                            groupColumn.map(column -> cell(row, column).text()).orElse(""),
+                            label.text(),
+                            of.value(),
+                            of.low(),
+                            of.high(),
+                            value.text().replaceFirst(" \\(.*", ""),
+                            label.isStrong()
+                                    || label.text().toLowerCase(Locale.ROOT).startsWith("parasift"))));
         }
-        line(page, head);
+        return bars;
+    }
+
+    /**
+     * Returns the cell of a row in the named column.
+     *
+     * @throws BenchException if there is no such column
+     */
+    public TableValue cell(List<TableValue> row, String column) {
+        if (!head.contains(column)) {
+            throw new BenchException("table '" + title + "' has no column '" + column + "' (columns: " + head + ")");
+        }
+        return row.get(head.indexOf(column));
+    }
+
+    /** Returns the section as Markdown, without its chart. */
+    public String markdown() {
+        return markdown("");
+    }
+
+    String markdown(String image) {
+        StringBuilder page = new StringBuilder("## " + ReportPage.markdown(title) + "\n\n");
+        if (!text.isEmpty()) {
+            page.append(ReportPage.markdown(text)).append("\n\n");
+        }
+        page.append(image);
+        line(page, head.stream().map(name -> TableValue.of(name).markdown()).toList());
         for (int column = 0; column < head.size(); column++) {
             page.append(isNumeric(column) ? "|---:" : "|---");
         }
@@ -56,41 +124,39 @@ public record Table(String title, String text, List<String> head, List<List<Tabl
     }
 
     String html() {
-        StringBuilder page =
-                new StringBuilder("<h2>" + escape(title) + "</h2>\n<p>" + escape(text) + "</p>\n<table>\n");
-        line(page, "th", head.stream().map(TableValue::of).toList());
-        rows.forEach(row -> line(page, "td", row));
-        return page.append("</table>\n").toString();
+        List<String> styles =
+                IntStream.range(0, head.size()).mapToObj(this::style).toList();
+        StringBuilder page = new StringBuilder("<h2>" + Html.escape(title) + "</h2>\n");
+        page.append(ReportPage.paragraph("<p>", text));
+        chart.ifPresent(bars -> page.append(bars.html()));
+        page.append("<div class=\"scroll\" tabindex=\"0\"><table class=\"results\">\n<thead>");
+        line(page, "th", styles, head.stream().map(TableValue::of).toList());
+        page.append("</thead>\n");
+        rows.forEach(row -> line(page, "td", styles, row));
+        return page.append("</table></div>\n").toString();
     }
 
-    private void line(StringBuilder page, String tag, List<TableValue> cells) {
+    private static void line(StringBuilder page, String tag, List<String> styles, List<TableValue> cells) {
         page.append("<tr>");
         for (int column = 0; column < cells.size(); column++) {
-            TableValue cell = cells.get(column);
-            page.append("<" + tag + (isNumeric(column) ? " class=\"number\">" : ">"))
-                    .append(cell.isStrong() ? "<strong>" + escape(cell.text()) + "</strong>" : escape(cell.text()))
+            String text = Html.escape(cells.get(column).text());
+            page.append("<" + tag + styles.get(column) + ">")
+                    .append(cells.get(column).isStrong() ? "<strong>" + text + "</strong>" : text)
                     .append("</" + tag + ">");
         }
         page.append("</tr>\n");
     }
 
-    static String escape(String text) {
-        return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    private String style(int column) {
+        if (isNumeric(column)) {
+            return " class=\"number\"";
+        }
+        return rows.stream().anyMatch(row -> row.get(column).text().length() > SHORT_CELL) ? " class=\"words\"" : "";
     }
 
     private boolean isNumeric(int column) {
-        return rows.stream().allMatch(row -> row.get(column).isNumber());
-    }
-
-    ObjectNode json() {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("title", title);
-        ArrayNode array = json.putArray("rows");
-        for (List<TableValue> row : rows) {
-            ObjectNode object = array.addObject();
-            for (int i = 0; i < row.size(); i++) {
-                object.putPOJO(head.get(i), row.get(i).json());
-            }
-        }
-        return json;
+        return rows.stream()
+                .map(row -> row.get(column))
+                .allMatch(cell -> cell.isNumber() || cell.text().matches("–?"));
     }
 }

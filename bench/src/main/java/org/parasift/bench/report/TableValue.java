@@ -1,23 +1,24 @@
 package org.parasift.bench.report;
 
 import java.util.Locale;
+import java.util.Optional;
 
 /**
- * One value of a {@link Table}.
+ * One cell of a {@link Table}.
  *
- * @param text for people
- * @param json for programs, with all digits that mean something
+ * @param text the displayed text
+ * @param json the stored value, with more digits than the text
  * @param isStrong whether it is set in bold
  */
 public record TableValue(String text, Object json, boolean isNumber, boolean isStrong) {
-    /** A share or a score with the interval that holds 95 % of the bootstrap's draws; or a speed with its own interval. */
+    /** A value with its confidence interval. */
     public record Estimate(double value, double low, double high) {
         private Estimate rounded() {
             return new Estimate(round(value), round(low), round(high));
         }
     }
 
-    /** A {@code String}, a count, an {@link Estimate}, or a share or score without one as {@code Double}. */
+    /** Formats a {@code String}, an integer, a {@code Double} or an {@link Estimate}. */
     public static TableValue of(Object value) {
         if (value instanceof TableValue ready) {
             return ready;
@@ -34,35 +35,48 @@ public record TableValue(String text, Object json, boolean isNumber, boolean isS
                 : new TableValue((String) value, value, false, false);
     }
 
-    /** Words in bold. */
+    /** Creates a cell in bold. */
     public static TableValue strong(String words) {
         return new TableValue(words, words, false, true);
     }
 
-    /** A number that has been formatted already. */
+    /** Creates a cell from a number that is already formatted. */
     public static TableValue formatted(String number) {
         return new TableValue(number, number, true, false);
     }
 
-    /** A number in a format of its own. */
+    /** Formats a number with a format string. */
     public static TableValue formatted(String format, double number) {
         return formatted(String.format(Locale.ROOT, format, number));
     }
 
-    /** An accuracy in percent: where models differ by tenths of a point. */
+    /** Formats a fraction as a percentage with two decimals. */
     public static TableValue percent(Estimate of) {
         String text = String.format(Locale.ROOT, "%.2f (%.2f–%.2f)", 100 * of.value, 100 * of.low, 100 * of.high);
         return new TableValue(text, of.rounded(), true, false);
     }
 
-    /** The text, escaped for a table in Markdown. */
+    /** Returns the number in this cell, if any. A number without an interval is its own lower and upper bound. */
+    public Optional<Estimate> estimate() {
+        if (json instanceof Estimate estimate) {
+            return Optional.of(estimate);
+        }
+        if (!(json instanceof Number) && !text.matches("[-+]?\\d[\\d,]*(\\.\\d+)?%?")) {
+            return Optional.empty();
+        }
+        double value =
+                json instanceof Number number ? number.doubleValue() : Double.parseDouble(text.replaceAll("[,%]", ""));
+        return Optional.of(new Estimate(value, value, value));
+    }
+
+    /** Returns the text, escaped for a Markdown table. */
     public String markdown() {
-        String escaped = text.replace("|", "\\|").replace("<", "&lt;");
+        String escaped = ReportPage.markdown(text).replace("|", "\\|");
         return isStrong ? "**" + escaped + "**" : escaped;
     }
 
     private static String digits(double value) {
-        // Near 1, where kept shares live, the third digit says too little.
+        // Recall is often close to 1, where three decimals hide the differences.
         String format = value > 0.98 && value < 1 ? "%.4f" : value > 2 ? "%.1f" : "%.3f";
         return String.format(Locale.ROOT, format, value);
     }

@@ -1,8 +1,7 @@
 /**
- * What is made of results. Speeds: start with {@link org.parasift.bench.report.Report}, the file kept of every run, then
- * {@link org.parasift.bench.report.JmhResults} (from JMH into a report), {@link org.parasift.bench.report.SpeedPage} (its
- * tables) and {@link org.parasift.bench.report.Comparison} (one run beside another). Scores of models are a {@link
- * org.parasift.bench.report.ScoreReport}. Both are printed by {@link org.parasift.bench.report.ReportPage}.
+ * Stores, compares and renders benchmark results. Speeds are a {@link Report}: {@link JmhResults} creates one, {@link
+ * SpeedPage} lays it out and {@link Comparison} compares two. Other results are a {@link ScoreReport} of {@link Table}s.
+ * {@link StoredReport} reads either kind as a {@link ReportPage}, and {@link IndexPage} lists them.
  */
 @NullMarked
 package org.parasift.bench.report;

@@ -41,7 +41,7 @@ class PagesTest {
     @Test
     void htmlIsOnePageWellFormedAndNeedsNothingElse() throws Exception {
         String page = SpeedPage.of(report).html();
-        assertThat(page).doesNotContain("<script", "src=", "href=", "url(", "@import");
+        assertThat(page.replace("href=\"data:,\"", "")).doesNotContain("<script", "src=", "href=", "url(", "@import");
         NodeList cells = parse(page).getElementsByTagName("td");
         assertThat(cells.getLength()).isEqualTo(3 * 8);
         assertThat(cells.item(0).getTextContent()).isEqualTo("The parasift");
@@ -97,7 +97,7 @@ class PagesTest {
 
     /** The page without its doctype is XML but for the tags that HTML leaves open. */
     private static Document parse(String page) throws Exception {
-        String xml = page.replace("<!doctype html>", "").replaceAll("<meta ([^>]*)>", "<meta $1/>");
+        String xml = page.replace("<!doctype html>", "").replaceAll("<((?:meta|link) [^>]*)>", "<$1/>");
         return DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(xml)));
     }
 }

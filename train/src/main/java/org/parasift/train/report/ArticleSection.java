@@ -13,6 +13,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.report.internal.Html;
 
 /** The articles with most errors, each paragraph with its probability and what the model made of it. */
 record ArticleSection(ReportData report) {

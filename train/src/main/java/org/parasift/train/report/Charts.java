@@ -10,6 +10,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Chances;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.report.internal.Plot;
 
 /** The charts of the report, each a question asked of the same predictions. */
 final class Charts {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.RemovedSpan;
+import org.parasift.train.report.internal.Html;
 
 /**
  * Builds an HTML page that shows what a cleaning run removed. It needs no labels. Memory use and page size are bounded

@@ -8,6 +8,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.report.internal.Html;
 
 /**
  * Text that occurs more than once in the data, so that a model may have seen what it is tested on: articles that share text,

@@ -8,6 +8,7 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.report.internal.Html;
 
 /** The errors of which the model was surest, with its reasons. */
 record ErrorSection(ReportData report) {

@@ -12,6 +12,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.report.internal.Html;
 
 /**
  * An HTML page about a model and its scores. The page needs no other file, runs no script and loads nothing from any

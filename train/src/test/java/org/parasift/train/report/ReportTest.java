@@ -30,6 +30,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.report.internal.Html;
 
 class ReportTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");

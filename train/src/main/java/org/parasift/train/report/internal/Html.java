@@ -1,4 +1,4 @@
-package org.parasift.train.report;
+package org.parasift.train.report.internal;
 
 import com.github.mustachejava.DefaultMustacheFactory;
 import com.github.mustachejava.reflect.MapObjectHandler;
@@ -9,13 +9,15 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.Locale;
+import java.util.Map;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.io.Resources;
 
-/** Renders Mustache templates with {@link #escape}. Triple braces are reserved for markup that this package generates. */
-final class Html {
+/** Renders Mustache templates with {@link #escape}. Triple braces are reserved for markup that Parasift generates. */
+public final class Html {
     private static final DefaultMustacheFactory TEMPLATES =
-            new DefaultMustacheFactory(name -> new StringReader(Resources.text(Html.class, name))) {
+            new DefaultMustacheFactory(name -> new StringReader(resource(name))) {
                 @Override
                 public void encode(String value, Writer writer) {
                     try {
@@ -33,30 +35,34 @@ final class Html {
     private Html() {}
 
     /** Renders a template inside a self-contained page. */
-    static String page(String title, String template, View view) {
-        String style = "\n" + Resources.text(Html.class, "report.css");
-        return render(
-                "page",
-                View.of("title", title)
-                        .and("style", style)
-                        .and("styleHash", sha256(style))
-                        .and("body", render(template, view)));
+    public static String page(String title, String template, Map<String, Object> view) {
+        return page(title, render(template, view));
     }
 
-    private static String render(String template, View view) {
+    /** Wraps markup that is already escaped in a self-contained page. */
+    public static String page(String title, String body) {
+        String style = "\n" + resource("plot.css") + resource("report.css");
+        return render("page", Map.of("title", title, "style", style, "styleHash", sha256(style), "body", body));
+    }
+
+    static String resource(String name) {
+        return Resources.text(Html.class, "/org/parasift/train/report/" + name);
+    }
+
+    private static String render(String template, Map<String, Object> view) {
         StringWriter out = new StringWriter();
         TEMPLATES.compile(template + ".mustache").execute(out, view);
         return out.toString();
     }
 
-    /** What a Content-Security-Policy calls a style sheet that it allows, and no other. */
-    static String sha256(String sheet) {
+    /** Returns the hash by which a Content-Security-Policy allows this style sheet. */
+    private static String sha256(String sheet) {
         byte[] hash = Hashes.digest(sheet.getBytes(StandardCharsets.UTF_8));
         return "sha256-" + Base64.getEncoder().encodeToString(hash);
     }
 
-    /** Text for an element or an attribute in double quotes; characters that HTML forbids become U+FFFD. */
-    static String escape(String text) {
+    /** Escapes text for an element or a double-quoted attribute. Characters that HTML forbids become U+FFFD. */
+    public static String escape(String text) {
         StringBuilder safe = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
@@ -73,7 +79,7 @@ final class Html {
         return safe.toString();
     }
 
-    /** Neither a control character, nor one that turns the direction of its surroundings, nor half a pair. */
+    /** Rejects control characters, bidirectional overrides and unpaired surrogates. */
     private static boolean allowed(String text, int i) {
         char c = text.charAt(i);
         if (Character.isHighSurrogate(c)) {
@@ -86,12 +92,12 @@ final class Html {
         return !turns && !Character.isISOControl(c) && c != '\uFFFE' && c != '\uFFFF';
     }
 
-    /** A text of at most so many chars; no pair is cut in two. */
-    static String cut(String text, int chars) {
+    /** Truncates a text without splitting a surrogate pair, and appends the number of characters omitted. */
+    public static String cut(String text, int chars) {
         if (text.length() <= chars) {
             return text;
         }
         int end = Character.isHighSurrogate(text.charAt(chars - 1)) ? chars - 1 : chars;
-        return text.substring(0, end) + "… (" + Figures.count(text.length() - end) + " more characters)";
+        return text.substring(0, end) + String.format(Locale.ROOT, "… (%,d more characters)", text.length() - end);
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.train.report;
+package org.parasift.train.report.internal;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,14 +7,10 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * A chart with two axes, drawn as SVG in units of its own that the page scales to its width. Colours come from the style
- * sheet by class, so that they follow dark mode and paper. Labels that would cover each other are moved apart.
+ * A chart with two axes, drawn as scalable SVG. Colours come from {@code plot.css}, so they follow dark mode and print
+ * styles. Overlapping labels are moved apart.
  */
-final class Plot {
-    static final int WIDTH = 360;
-    static final int HEIGHT = 270;
-    private static final int LEFT = 56;
-    private static final int RIGHT = 12;
+public final class Plot {
     private static final int TOP = 12;
     private static final int BOTTOM = 40;
     private static final int LINE = 12;
@@ -32,18 +28,27 @@ final class Plot {
 
     private final List<Box> taken = new ArrayList<>();
 
+    private final Frame frame;
     private final Axis x;
     private final Axis y;
 
-    /** An axis from one value to another, with labels at some values. */
-    record Axis(String title, double low, double high, List<Double> ticks, List<String> labels) {
-        Axis {
+    /** The size of a chart and its side margins, in SVG units. */
+    record Frame(int width, int height, int left, int right) {
+        /** Creates a frame whose drawing area has the given height. */
+        static Frame around(int width, int innerHeight, int left, int right) {
+            return new Frame(width, innerHeight + TOP + BOTTOM, left, right);
+        }
+    }
+
+    /** An axis with labelled ticks. */
+    public record Axis(String title, double low, double high, List<Double> ticks, List<String> labels) {
+        public Axis {
             ticks = List.copyOf(ticks);
             labels = List.copyOf(labels);
         }
 
         /** From 0 to 1, a tick at every fifth. */
-        static Axis share(String title) {
+        public static Axis share(String title) {
             return new Axis(
                     title, 0, 1, List.of(0.0, 0.2, 0.4, 0.6, 0.8, 1.0), List.of("0", "0.2", "0.4", "0.6", "0.8", "1"));
         }
@@ -52,7 +57,7 @@ final class Plot {
     /** A dot that has a name. */
     private record Named(String style, double x, double y, String name) {}
 
-    /** Where a name stands. */
+    /** The bounds of a label. */
     private record Box(double start, double line, double width) {
         boolean holds(double[] point) {
             return point[0] > start - 2
@@ -68,36 +73,48 @@ final class Plot {
         }
     }
 
-    Plot(String description, Axis x, Axis y) {
+    public Plot(String description, Axis x, Axis y) {
+        this(description, "plot", new Frame(360, 270, 56, 12), x, y);
+    }
+
+    Plot(String description, String style, Frame frame, Axis x, Axis y) {
+        this.frame = frame;
         this.x = x;
         this.y = y;
         element(
-                "<svg class=\"plot\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
-                WIDTH, HEIGHT, Html.escape(description));
+                "<svg class=\"%s\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">",
+                style, frame.width, frame.height, Html.escape(description));
         axes();
     }
 
     private void axes() {
-        int bottom = HEIGHT - BOTTOM;
+        int bottom = frame.height - BOTTOM;
         for (int i = 0; i < y.ticks.size(); i++) {
             double at = y(y.ticks.get(i));
-            element("<path class=\"grid\" d=\"M%d %.1fH%d\"/>", LEFT, at, WIDTH - RIGHT);
-            text(LEFT - 5, at + 4, "end", "tick", y.labels.get(i));
+            element("<path class=\"grid\" d=\"M%d %.1fH%d\"/>", frame.left, at, frame.width - frame.right);
+            text(frame.left - 5, at + 4, "end", "tick", y.labels.get(i));
         }
         for (int i = 0; i < x.ticks.size(); i++) {
             double at = x(x.ticks.get(i));
+            if (y.ticks.isEmpty()) {
+                element("<path class=\"grid\" d=\"M%.1f %dV%d\"/>", at, TOP, bottom);
+            }
             element("<path class=\"axis\" d=\"M%.1f %dv4\"/>", at, bottom);
             text(at, bottom + 16, "middle", "tick", x.labels.get(i));
         }
-        element("<path class=\"axis\" d=\"M%d %dV%dH%d\"/>", LEFT, TOP, bottom, WIDTH - RIGHT);
-        text((LEFT + WIDTH - RIGHT) / 2.0, HEIGHT - 5, "middle", "title", x.title);
+        element("<path class=\"axis\" d=\"M%d %dH%d\"/>", frame.left, bottom, frame.width - frame.right);
+        text((frame.left + frame.width - frame.right) / 2.0, frame.height - 5, "middle", "title", x.title);
+        if (y.ticks.isEmpty()) {
+            return;
+        }
+        element("<path class=\"axis\" d=\"M%d %dV%d\"/>", frame.left, TOP, bottom);
         element(
                 "<text class=\"title\" text-anchor=\"middle\" transform=\"translate(11 %d) rotate(-90)\">%s</text>",
                 (TOP + bottom) / 2, Html.escape(y.title));
     }
 
-    /** A line through points. Names that are added later stay off it. */
-    void line(String style, List<double[]> points) {
+    /** Draws a line through points. Labels avoid it. */
+    public void line(String style, List<double[]> points) {
         if (!points.isEmpty()) {
             element("<path class=\"%s\" d=\"%s\"/>", style, path(points));
         }
@@ -107,28 +124,35 @@ final class Plot {
         }
     }
 
-    /** A filled shape; its border is closed. */
-    void area(String style, List<double[]> points) {
+    /** Draws a filled polygon. */
+    public void area(String style, List<double[]> points) {
         if (!points.isEmpty()) {
             element("<path class=\"%s\" d=\"%sZ\"/>", style, path(points));
         }
     }
 
-    /** An upright bar between two values of either axis. */
-    void bar(String style, double fromX, double toX, double fromY, double toY) {
+    /** Draws a rectangle between two values on each axis. */
+    public void bar(String style, double fromX, double toX, double fromY, double toY) {
         element(
                 "<rect class=\"%s\" x=\"%.2f\" y=\"%.2f\" width=\"%.2f\" height=\"%.2f\"/>",
                 style, x(fromX), y(toY), x(toX) - x(fromX), y(fromY) - y(toY));
     }
 
-    /** A whisker from one value to another. */
-    void whisker(String style, double atX, double low, double high) {
+    /** Draws a vertical error bar. */
+    public void whisker(String style, double atX, double low, double high) {
         element(
                 "<path class=\"%s\" d=\"M%.1f %.1fV%.1fm-3 0h6M%.1f %.1fh6\"/>",
                 style, x(atX), y(low), y(high), x(atX) - 3, y(low));
     }
 
-    void dot(String style, double atX, double atY, double radius) {
+    /** Draws a horizontal error bar. */
+    void range(String style, double low, double high, double atY) {
+        element(
+                "<path class=\"%s\" d=\"M%.1f %.1fH%.1fm0 -3v6M%.1f %.1fv6\"/>",
+                style, x(low), y(atY), x(high), x(low), y(atY) - 3);
+    }
+
+    public void dot(String style, double atX, double atY, double radius) {
         element("<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\"/>", style, x(atX), y(atY), radius);
     }
 
@@ -143,8 +167,8 @@ final class Plot {
         return points;
     }
 
-    /** A dot and its name beside it, where there is room; a thin line leads to a name that had to move. */
-    void named(String style, double atX, double atY, String name) {
+    /** Draws a labelled dot. A label that has to move away from its dot gets a leader line. */
+    public void named(String style, double atX, double atY, String name) {
         names.add(new Named(style, x(atX), y(atY), name));
         for (int side = -4; side <= 4; side += 4) {
             drawn.add(new double[] {x(atX) + side, y(atY)});
@@ -155,7 +179,7 @@ final class Plot {
     /** Beside its dot if nothing is covered there, else as near as possible. */
     private void place(Named dot) {
         double width = CHAR * dot.name.length();
-        double level = Math.max(TOP + LINE, Math.min(HEIGHT - BOTTOM - 5, dot.y + 4));
+        double level = Math.max(TOP + LINE, Math.min(frame.height - BOTTOM - 5, dot.y + 4));
         double right = dot.x + 9;
         double left = dot.x - 9 - width;
         List<Box> free = new ArrayList<>();
@@ -177,7 +201,7 @@ final class Plot {
                         .noneMatch(point -> taken.stream().anyMatch(name -> name.holds(point))))
                 .findFirst()
                 .or(() -> free.stream().findFirst())
-                .orElse(new Box(right + width > WIDTH - RIGHT ? left : right, level, width));
+                .orElse(new Box(right + width > frame.width - frame.right ? left : right, level, width));
         taken.add(box);
         List<double[]> lead = lead(dot, box);
         if (!lead.isEmpty()) {
@@ -189,7 +213,7 @@ final class Plot {
         text(before ? box.start + width : box.start, box.line, before ? "end" : "start", "name " + dot.style, dot.name);
     }
 
-    /** The line that leads from a dot to its name; none if that stands beside it. */
+    /** Returns the leader line from a dot to its label, which is empty if they are adjacent. */
     private static List<double[]> lead(Named dot, Box name) {
         double end = name.start < dot.x ? name.start + name.width + 1 : name.start - 1;
         boolean beside = Math.abs(end - dot.x) < LINE && Math.abs(name.line - 4 - dot.y) <= LINE / 2.0 + 1;
@@ -197,15 +221,15 @@ final class Plot {
     }
 
     private boolean isFree(Box name) {
-        return name.start >= LEFT
-                && name.start + name.width <= WIDTH - RIGHT
+        return name.start >= frame.left
+                && name.start + name.width <= frame.width - frame.right
                 && name.line >= TOP + LINE
-                && name.line <= HEIGHT - BOTTOM - 5
+                && name.line <= frame.height - BOTTOM - 5
                 && taken.stream().noneMatch(name::covers)
                 && drawn.stream().noneMatch(name::holds);
     }
 
-    String svg() {
+    public String svg() {
         // from the lowest up, for most curves leave room below
         names.stream().sorted(Comparator.comparingDouble(dot -> -dot.y)).forEach(this::place);
         names.forEach(
@@ -227,7 +251,8 @@ final class Plot {
         return path.toString();
     }
 
-    private void text(double atX, double atY, String anchor, String style, String text) {
+    /** Draws text at a position in SVG units. */
+    void text(double atX, double atY, String anchor, String style, String text) {
         element(
                 "<text class=\"%s\" x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>",
                 style, atX, atY, anchor, Html.escape(text));
@@ -237,12 +262,12 @@ final class Plot {
         svg.append(String.format(Locale.ROOT, format, values)).append('\n');
     }
 
-    private double x(double value) {
-        return LEFT + (value - x.low) / (x.high - x.low) * (WIDTH - LEFT - RIGHT);
+    double x(double value) {
+        return frame.left + (value - x.low) / (x.high - x.low) * (frame.width - frame.left - frame.right);
     }
 
-    private double y(double value) {
+    double y(double value) {
         double share = (value - y.low) / (y.high - y.low);
-        return HEIGHT - BOTTOM - Math.max(0, Math.min(1, share)) * (HEIGHT - TOP - BOTTOM);
+        return frame.height - BOTTOM - Math.max(0, Math.min(1, share)) * (frame.height - TOP - BOTTOM);
     }
 }

@@ -1,0 +1,184 @@
+package org.parasift.bench.report;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.parasift.bench.report.TableValue.Estimate;
+import org.parasift.train.report.internal.BarChart;
+
+/**
+ * Derives headings, charts and findings for the reports whose JSON has only the tables. Their column names are released JSON
+ * keys, so the page shows other headings than the file.
+ */
+final class ScorePages {
+    private static final String[] ACCURACY = {
+        "who", "accuracy", "points lost", "CPU s", "model MB", "settings", "chosen"
+    };
+
+    private ScorePages() {}
+
+    static ScoreReport present(ScoreReport report) {
+        if (report.tables().isEmpty() || report.tables().get(0).rows().isEmpty()) {
+            return report;
+        }
+        return switch (report.name()) {
+            case "accuracy" -> accuracy(report);
+            case "labelling" -> labelling(report);
+            case "spark" -> spark(report);
+            default -> report;
+        };
+    }
+
+    private static ScoreReport accuracy(ScoreReport report) {
+        List<Table> tables = new ArrayList<>();
+        List<String> findings = new ArrayList<>();
+        for (Table stored : report.tables()) {
+            List<List<Object>> rows = new ArrayList<>();
+            List<BarChart.Bar> bars = new ArrayList<>();
+            for (List<TableValue> row : stored.rows()) {
+                String who = stored.cell(row, "who").text();
+                Estimate right = number(stored, row, "accuracy");
+                boolean ours = who.startsWith("Parasift");
+                List<Object> cells = new ArrayList<>();
+                for (String column : ACCURACY) {
+                    cells.add(stored.cell(row, column));
+                }
+                cells.set(0, ours ? TableValue.strong(who) : who);
+                cells.set(1, TableValue.percent(right));
+                rows.add(cells);
+                double error = 100 * (1 - right.value());
+                bars.add(new BarChart.Bar(
+                        "",
+                        who,
+                        error,
+                        100 * (1 - right.high()),
+                        100 * (1 - right.low()),
+                        format("%.2f", error),
+                        ours));
+            }
+            Optional<BarChart.Bar> ours =
+                    bars.stream().filter(BarChart.Bar::highlighted).findFirst();
+            bars.sort(Comparator.comparingDouble(BarChart.Bar::value));
+            ours.ifPresent(bar -> findings.add(accuracyFinding(stored.title(), bar, bars)));
+            tables.add(new Table(
+                            "Dataset: " + stored.title(),
+                            (stored.text()
+                                            + " Error bars and parentheses are 95% Clopper-Pearson intervals. Training time"
+                                            + " includes the search for settings. Points lost are relative to the uncompacted model.")
+                                    .strip(),
+                            "System | Accuracy (%) | Points lost | Training CPU s | Model MB | Settings | Selection",
+                            rows)
+                    .withChart(new BarChart("Test error rate (%), lower is better", bars)));
+        }
+        String finding = findings.isEmpty() ? "" : "Parasift's accuracy is " + String.join("; ", findings) + ".";
+        return new ScoreReport(
+                report.name(), "Text classification accuracy", tables, report.hashes(), report.input(), finding);
+    }
+
+    private static String accuracyFinding(String set, BarChart.Bar ours, List<BarChart.Bar> bestFirst) {
+        return format("%.2f%% on %s", 100 - ours.value(), set)
+                + bestFirst.stream()
+                        .filter(bar -> !bar.highlighted())
+                        .findFirst()
+                        .map(best -> format(
+                                ", compared with %.2f%% for the best baseline (%s)%s",
+                                100 - best.value(),
+                                best.label(),
+                                best.low() <= ours.high() && ours.low() <= best.high()
+                                        ? ", and their 95% intervals overlap"
+                                        : ""))
+                        .orElse("");
+    }
+
+    private static ScoreReport labelling(ScoreReport report) {
+        Table curve = report.tables().get(0);
+        Table ends = report.tables().get(report.tables().size() - 1);
+        double before = ends.rows().stream()
+                .mapToDouble(row -> number(ends, row, "F1 before").value())
+                .average()
+                .orElse(0);
+        List<BarChart.Bar> bars = new ArrayList<>();
+        for (List<TableValue> row : curve.rows()) {
+            for (String order : List.of("chosen", "random")) {
+                Estimate f1 = number(curve, row, "F1, " + order);
+                boolean ours = order.equals("chosen");
+                bars.add(new BarChart.Bar(
+                        curve.cell(row, "labelled articles").text() + " labelled articles",
+                        ours ? "suggested order" : "random order",
+                        f1.value() - before,
+                        f1.low() - before,
+                        f1.high() - before,
+                        format("%+.4f", f1.value() - before),
+                        ours));
+            }
+        }
+        List<TableValue> last = curve.rows().get(curve.rows().size() - 1);
+        String finding = format(
+                "Labelling %s articles in the suggested order moves spam F1 from %.3f to %.3f, compared with %.3f in random order.",
+                curve.cell(last, "labelled articles").text(),
+                before,
+                number(curve, last, "F1, chosen").value(),
+                number(curve, last, "F1, random").value());
+        List<Table> tables = List.of(
+                renamed(
+                                curve,
+                                "Suggested and random order",
+                                "Spam F1 and average precision (AP) on held-out articles, averaged over all splits, without"
+                                        + " intervals. The last column counts the splits in which the suggested articles give at"
+                                        + " least the AP of twice as many random ones.",
+                                "Articles | F1, suggested | F1, random | F1, 2× random | AP, suggested | AP, random"
+                                        + " | AP, 2× random | Splits")
+                        .withChart(new BarChart("Gain in spam F1 over the unadapted model", bars)),
+                renamed(
+                        ends,
+                        "When to stop",
+                        "The labelling page suggests stopping when the most recent quarter of the labelled articles changes"
+                                + " almost no predictions.",
+                        "Split | F1 before | Articles at the stop | F1 at the stop | F1 with all articles"));
+        return new ScoreReport(report.name(), "Labelling order", tables, report.hashes(), report.input(), finding);
+    }
+
+    private static ScoreReport spark(ScoreReport report) {
+        Table stored = report.tables().get(0);
+        List<BarChart.Bar> bars = new ArrayList<>();
+        List<String> speeds = new ArrayList<>();
+        String largest = stored.cell(stored.rows().get(0), "MB").text();
+        for (List<TableValue> row : stored.rows()) {
+            String program = stored.cell(row, "").text();
+            String size = stored.cell(row, "MB").text();
+            String text = stored.cell(row, "MB/s").text();
+            double speed = number(stored, row, "MB/s").value();
+            bars.add(new BarChart.Bar(
+                    size + " MB of articles", program, speed, speed, speed, text, program.contains("spark")));
+            if (size.equals(largest)) {
+                speeds.add(text + " MB/s with " + program.replace("parasift spark,", "Spark on"));
+            }
+        }
+        Table table = renamed(
+                        stored,
+                        "Throughput and memory",
+                        "Each program ran once with `-Xmx2g`, so there are no error bars. Times include start-up, and CPU time"
+                                + " covers all threads. Heap is the largest amount in use after a garbage collection.",
+                        "Program | MB | Seconds | CPU s | Articles/s | MB/s | Paragraphs/s | Heap MB")
+                .withChart(new BarChart("Throughput (MB/s), higher is better", bars));
+        String finding = "On " + largest + " MB of generated articles, throughput is " + Numbers.list(speeds) + ".";
+        return new ScoreReport(
+                report.name(), "Apache Spark throughput", List.of(table), report.hashes(), report.input(), finding);
+    }
+
+    private static Table renamed(Table stored, String title, String text, String head) {
+        return new Table(title, text, List.of(head.split(" \\| ", -1)), stored.rows());
+    }
+
+    private static Estimate number(Table table, List<TableValue> row, String column) {
+        TableValue cell = table.cell(row, column);
+        return cell.estimate()
+                .orElseThrow(() -> new IllegalArgumentException(column + ": '" + cell.text() + "' is not a number"));
+    }
+
+    private static String format(String format, Object... values) {
+        return String.format(Locale.ROOT, format, values);
+    }
+}
