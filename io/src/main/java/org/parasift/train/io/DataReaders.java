@@ -57,12 +57,33 @@ public final class DataReaders {
                 Arrays.copyOfRange(window.bytes(), window.start(), window.start() + Math.min(HEAD, window.size()));
         UnsupportedFormat.refuse(first);
         String head = new String(first, StandardCharsets.ISO_8859_1);
+        String text = head.stripLeading();
+        boolean labelled = options.fields().isWanted(Field.LABEL);
+        boolean mayBeFastText = labelled && !json.orElseGet(() -> beginsJson(text));
+        if (mayBeFastText && text.lines().limit(1).anyMatch(FastTextReader::hasLabel)) {
+            return new FastTextReader(window, options, head);
+        }
         if (PAGES.matcher(head).lookingAt()) {
             throw new MalformedDataException(0, "a page, XML or a crawl", "a table or JSON, which have labels");
         }
-        String text = head.stripLeading();
-        return json.orElseGet(() -> text.startsWith("{") || text.startsWith("[") || beginsJson(text))
-                ? new JsonReader(window, options, "")
-                : new TableReader(window, options);
+        if (json.orElseGet(() -> text.startsWith("{") || text.startsWith("[") || beginsJson(text))) {
+            return labelled && LabelStudioReader.matches(window)
+                    ? new LabelStudioReader(window, options)
+                    : new JsonReader(window, options, "");
+        }
+        try {
+            return new TableReader(window, options);
+        } catch (MalformedDataException noHeader) {
+            // A fastText file may begin with a line that has no label.
+            if (mayBeFastText
+                    && text.lines()
+                            .skip(1)
+                            .filter(line -> !line.isBlank())
+                            .limit(5)
+                            .anyMatch(FastTextReader::beginsWithLabel)) {
+                return new FastTextReader(window, options, head);
+            }
+            throw noHeader;
+        }
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
@@ -74,6 +75,7 @@ public record Corpus(
 
     /** Refuses rows whose label a model does not know; the message names it, and ends with the consequence. */
     public void requireLabels(Collection<String> known, String model, String consequence) {
+        rejectSeveralLabels(known);
         for (Example row : counted()) {
             if (!known.contains(row.label())) {
                 throw new InputException(
@@ -114,6 +116,7 @@ public record Corpus(
 
     /** This corpus; {@link InputException} if it has fewer than two labels, or several in a cell. */
     public Corpus trainable() {
+        rejectSeveralLabels(Set.of());
         List<String> labels = labels();
         if (labels.size() < 2) {
             throw new InputException(
@@ -122,17 +125,28 @@ public record Corpus(
                     labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
                     "rows of two or more labels; see --label-column");
         }
-        SeveralLabels.find(labels).ifPresent(several -> {
-            Example row = counted().stream()
+        return this;
+    }
+
+    /** Rejects the first row that has several labels, unless a model knows the combination as one. */
+    private void rejectSeveralLabels(Collection<String> known) {
+        List<Example> rows = counted();
+        List<String> unknown = rows.stream()
+                .map(Example::label)
+                .distinct()
+                .filter(label -> !known.contains(label))
+                .toList();
+        List<String> all = Stream.concat(unknown.stream(), known.stream()).toList();
+        SeveralLabels.find(unknown, all).ifPresent(several -> {
+            Example row = rows.stream()
                     .filter(example -> example.label().equals(several))
                     .findFirst()
                     .orElseThrow();
             throw new InputException(
                     file,
                     row.line(),
-                    "several labels in a cell, " + quote(several),
-                    "one: give each label a column of yes and no, and train a model for each, with --label-column");
+                    "several labels for one text, " + quote(several),
+                    "one label; give each label its own yes/no column and train one model per --label-column");
         });
-        return this;
     }
 }

@@ -46,7 +46,10 @@ public final class CorpusReader {
     /** Reads a folder or a file; {@link InputException} if the data is not as it should be. */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
         CorpusReader reader = new CorpusReader(options);
-        return Files.isDirectory(path) ? reader.folder(path) : reader.file(path.toString(), Utf8.open(path));
+        if (!Files.isDirectory(path)) {
+            return reader.file(path.toString(), Utf8.open(path));
+        }
+        return ClassFolders.matches(path) ? reader.classFolders(path) : reader.folder(path);
     }
 
     /** Reads a file, which messages call {@code name}, to its end and closes it. */
@@ -77,6 +80,10 @@ public final class CorpusReader {
 
     private Corpus file(String name, InputStream file) throws IOException {
         LabelledRows table = rows(name, file, false);
+        return corpus(name, !table.inArticles, table.rows);
+    }
+
+    private Corpus corpus(String name, boolean plain, List<Row> table) {
         List<Article> articles = new ArrayList<>();
         List<Example> examples = new ArrayList<>();
         byArticle(table).forEach((id, rows) -> {
@@ -84,7 +91,7 @@ public final class CorpusReader {
             articles.add(article);
             rows.forEach(row -> examples.add(example(row, article)));
         });
-        return corpus(name, name, !table.inArticles, articles, examples);
+        return corpus(name, name, plain, articles, examples);
     }
 
     private LabelledRows rows(String name, InputStream file, boolean besideTexts) throws IOException {
@@ -100,9 +107,8 @@ public final class CorpusReader {
         }
     }
 
-    private static Map<String, List<Row>> byArticle(LabelledRows table) {
-        return table.rows.stream()
-                .collect(Collectors.groupingBy(Row::article, LinkedHashMap::new, Collectors.toList()));
+    private static Map<String, List<Row>> byArticle(List<Row> rows) {
+        return rows.stream().collect(Collectors.groupingBy(Row::article, LinkedHashMap::new, Collectors.toList()));
     }
 
     private static Example example(Row row, Article article) {
@@ -121,6 +127,14 @@ public final class CorpusReader {
 
     // ---- a folder
 
+    private Corpus classFolders(Path folder) throws IOException {
+        ClassFolders classes = ClassFolders.read(folder, options);
+        hashes.put(String.valueOf(folder.toAbsolutePath().normalize().getFileName()), classes.hash());
+        replaced += classes.replaced;
+        notices.addAll(classes.notices);
+        return corpus(folder.toString(), true, classes.rows);
+    }
+
     private Corpus folder(Path folder) throws IOException {
         Map<String, Article> articles = articles(folder);
         Path file = folder.resolve("labels.csv");
@@ -130,7 +144,8 @@ public final class CorpusReader {
             throw new InputException(labels, 1, "no columns 'article' and 'paragraph'", "both, to find the paragraphs");
         }
         Map<String, List<Row>> rows = new LinkedHashMap<>();
-        byArticle(table).forEach((name, own) -> rows.put(articles.containsKey(name) ? name : withoutSuffix(name), own));
+        byArticle(table.rows)
+                .forEach((name, own) -> rows.put(articles.containsKey(name) ? name : withoutSuffix(name), own));
         List<Example> examples = new ArrayList<>();
         try {
             rows.forEach((id, own) -> examples.addAll(examples(id, own, articles.get(id))));

@@ -48,7 +48,8 @@ final class LabelSpellings {
         return known.computeIfAbsent(label, asked -> byPlain.getOrDefault(plain(asked), asked));
     }
 
-    private static String plain(String label) {
+    private static String plain(String written) {
+        String label = SeveralLabels.unwrap(written); // older models have labels such as ['sport']
         if (WHOLE.matcher(label).matches()) {
             return label.substring(0, label.indexOf('.'));
         }

@@ -142,7 +142,7 @@ final class LabelledRows {
 
     /** Takes a row in; false if it is left out. */
     private boolean add(DataRecord record, String article, int paragraph) {
-        String written = ParagraphSplitter.trim(record.text(Field.LABEL));
+        String written = SeveralLabels.unwrap(ParagraphSplitter.trim(record.text(Field.LABEL)));
         String label = MISSING.contains(written) && !options.naIsLabel() ? "" : written;
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));
         Sure sure = sure(record);

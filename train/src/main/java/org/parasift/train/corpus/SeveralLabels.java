@@ -1,36 +1,95 @@
 package org.parasift.train.corpus;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Finds cells with several labels in them, such as {@code sport;politics}: a text has one label here. */
+/**
+ * Detects cells that hold several labels. Lists such as {@code ['a', 'b']} always do. A cell with a separator does only if
+ * the other labels say so, because {@code Sci/Tech}, {@code food, drink} and {@code FOOD#PRICE} are single labels.
+ */
 final class SeveralLabels {
-    private static final Pattern SEPARATOR = Pattern.compile("[;|,]");
+    private static final String QUOTED = "u?'([^']*+)'|\"([^\"]*+)\"";
+
+    /** Lists as Python, NumPy, JSON, R, PostgreSQL and Label Studio write them. */
+    private static final Pattern LIST = Pattern.compile(
+            "\\{\\s*+\"choices\"\\s*+:\\s*+\\[(.*)]\\s*+}|\\[(.*)]|\\{(.*)}|c?\\((\\s*+['\"].*)\\)", Pattern.DOTALL);
+
+    private static final Pattern ELEMENT = Pattern.compile(QUOTED + "|(-?[0-9][0-9.]*+)(?=[\\s,]|$)|([^\\s,][^,]*+)");
+    private static final Pattern FAST_TEXT = Pattern.compile("__label__\\S.*__label__\\S");
+
+    private static final Pattern STRONG = Pattern.compile("[;|#\\t\\r\\n]");
+    private static final Pattern COMMON = Pattern.compile("[;|,]");
+    private static final Pattern WEAK = Pattern.compile("[/+&]");
 
     private SeveralLabels() {}
 
-    /** The first label whose parts are all parts of other labels too, or labels themselves. */
-    static Optional<String> find(Iterable<String> labels) {
+    /** Returns the label of a list with one element, an empty string for an empty list, and any other cell unchanged. */
+    static String unwrap(String cell) {
+        return elements(cell)
+                .filter(labels -> labels.size() < 2)
+                .map(labels -> String.join("", labels))
+                .orElse(cell);
+    }
+
+    /** Returns the first candidate that combines several labels, judging by all distinct labels. */
+    static Optional<String> find(List<String> candidates, Iterable<String> all) {
+        Set<String> whole = new HashSet<>();
         Map<String, Integer> labelsWith = new HashMap<>();
-        for (String label : labels) {
-            parts(label).forEach(part -> labelsWith.merge(part, 1, Integer::sum));
+        for (String label : all) {
+            whole.add(label.toLowerCase(Locale.ROOT));
+            parts(COMMON, label).forEach(part -> labelsWith.merge(part, 1, Integer::sum));
         }
-        for (String label : labels) {
-            Set<String> parts = parts(label);
-            if (parts.size() > 1 && parts.stream().allMatch(part -> labelsWith.getOrDefault(part, 0) > 1)) {
+        for (String label : candidates) {
+            Set<String> strong = parts(STRONG, label);
+            Set<String> common = parts(COMMON, label);
+            Set<String> weak = parts(WEAK, label);
+            if (elements(label).filter(list -> list.size() > 1).isPresent()
+                    || FAST_TEXT.matcher(label).lookingAt()
+                    || (strong.size() > 1 && strong.stream().anyMatch(whole::contains))
+                    || (common.size() > 1 && common.stream().allMatch(part -> labelsWith.getOrDefault(part, 0) > 1))
+                    || (weak.size() > 1 && whole.containsAll(weak))) {
                 return Optional.of(label);
             }
         }
         return Optional.empty();
     }
 
-    private static Set<String> parts(String label) {
-        return SEPARATOR
-                .splitAsStream(label)
+    /** Returns the distinct elements of a list. One bare word in brackets, such as {@code [deleted]}, is not a list. */
+    private static Optional<Set<String>> elements(String cell) {
+        Matcher list = cell.isEmpty() || "[{(c".indexOf(cell.charAt(0)) < 0 ? null : LIST.matcher(cell);
+        if (list == null || !list.matches()) {
+            return Optional.empty();
+        }
+        Set<String> elements = new LinkedHashSet<>();
+        boolean bare = false;
+        for (Matcher element = ELEMENT.matcher(matched(list)); element.find(); ) {
+            elements.add(matched(element).strip());
+            bare |= element.group(4) != null;
+        }
+        return bare && elements.size() == 1 ? Optional.empty() : Optional.of(elements);
+    }
+
+    /** Returns the group of the alternative that matched. */
+    private static String matched(Matcher alternatives) {
+        int group = 1;
+        while (alternatives.group(group) == null) {
+            group++;
+        }
+        return alternatives.group(group);
+    }
+
+    private static Set<String> parts(Pattern separator, String label) {
+        return separator
+                .splitAsStream(label.toLowerCase(Locale.ROOT))
                 .map(String::strip)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.toSet());

@@ -93,6 +93,6 @@ class CorpusFormsTest {
                 {"text":"three","label":"a"}
                 """;
         assertThatThrownBy(() -> corpus(folder, several).trainable())
-                .hasMessageContaining(":1: several labels in a cell, 'a;b' (expected one: ");
+                .hasMessageContaining(":1: several labels for one text, ");
     }
 }

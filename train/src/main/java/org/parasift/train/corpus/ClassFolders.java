@@ -1,0 +1,145 @@
+package org.parasift.train.corpus;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.LabelledRows.Row;
+import org.parasift.train.io.Decompression;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
+import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TextDecoder;
+
+/** Reads a folder with one subfolder per label and one text per file, the layout of scikit-learn's {@code load_files}. */
+final class ClassFolders {
+    private static final Pattern IGNORED =
+            Pattern.compile("(?i)\\..*|__MACOSX|thumbs\\.db|desktop\\.ini|readme(\\..*)?");
+    private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|xz|br)$");
+
+    /** Files with any other extension are skipped. Numbers and hashes after a dot are not extensions. */
+    private static final Pattern TEXT = Pattern.compile("(?is).*\\.(txt|text|md|markdown|x?html?|eml)");
+
+    private static final Pattern EXTENSION = Pattern.compile("(?is).*\\.[a-z][a-z0-9]{0,6}");
+    private static final Pattern SPLIT = Pattern.compile("(?i)(.*[-_])?train(ing)?");
+
+    private final CorpusOptions options;
+    private final StringBuilder listing = new StringBuilder();
+    final List<Row> rows = new ArrayList<>();
+    final Notices notices = new Notices();
+    long replaced;
+
+    private ClassFolders(CorpusOptions options) {
+        this.options = options;
+    }
+
+    /** Returns whether a folder has this layout, rather than articles with a {@code labels.csv}. */
+    static boolean matches(Path folder) throws IOException {
+        List<Path> entries = list(folder, 1);
+        long classes = entries.stream().filter(Files::isDirectory).count();
+        boolean articles = entries.stream().anyMatch(file -> file.toString().endsWith(".txt"));
+        return !Files.exists(folder.resolve("labels.csv")) && classes > (articles ? 1 : 0);
+    }
+
+    static ClassFolders read(Path folder, CorpusOptions options) throws IOException {
+        ClassFolders all = new ClassFolders(options);
+        for (Path entry : list(folder, 1)) {
+            String label = entry.getFileName().toString();
+            if (!Files.isDirectory(entry)) {
+                all.notices.skip("a file outside the class folders", "", entry.toString());
+            } else if (SPLIT.matcher(label).matches() && matches(entry)) {
+                throw new InputException(
+                        folder.toString(),
+                        0,
+                        "a folder of training and test splits",
+                        "one subfolder per label; pass one split, such as " + entry);
+            } else {
+                all.addClass(entry, label);
+            }
+        }
+        if (all.rows.isEmpty()) {
+            throw new InputException(
+                    folder.toString(), 0, "no text files", "one subfolder per label, or *.txt and labels.csv");
+        }
+        return all;
+    }
+
+    /** Returns one SHA-256 hash of all labels and texts; a hash per file would bloat the model's manifest. */
+    String hash() {
+        return Hashes.sha256(listing.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void addClass(Path folder, String label) throws IOException {
+        int before = rows.size();
+        for (Path file : list(folder, Integer.MAX_VALUE)) {
+            if (Files.isDirectory(file)) {
+                continue;
+            }
+            String name = COMPRESSED.matcher(file.getFileName().toString()).replaceFirst("");
+            if (!Files.isRegularFile(file)
+                    || (EXTENSION.matcher(name).matches() && !TEXT.matcher(name).matches())) {
+                notices.skip("not a text file", "", file.toString());
+                continue;
+            }
+            try {
+                add(file, label);
+            } catch (MalformedDataException e) {
+                if (!options.lenient() || options.strict()) {
+                    throw InputException.in(file.toString(), e);
+                }
+                notices.skip("a record that cannot be read", ": " + e.getMessage(), file.toString());
+            }
+        }
+        if (rows.size() == before) {
+            notices.add("a class folder without texts", folder.toString());
+        }
+    }
+
+    private void add(Path file, String label) throws IOException {
+        byte[] bytes;
+        try (InputStream raw = Utf8.open(file);
+                InputStream in = Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO)) {
+            bytes = in.readNBytes((int) Math.min(options.largest(), Integer.MAX_VALUE - 8));
+            if (in.read() >= 0) {
+                throw new MalformedDataException(0, RecordOptions.tooLarge(options.largest()));
+            }
+        }
+        TextDecoder decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
+        String text = ParagraphSplitter.trim(options.markup().apply(decoder.decodeFile(bytes, options.encoding())));
+        replaced += decoder.replaced();
+        if (decoder.guessed()) {
+            notices.add(TextDecoder.GUESSED, file.toString());
+        }
+        if (text.isEmpty() && options.strict()) {
+            throw new MalformedDataException(0, "a blank text", "one text per file");
+        } else if (text.isEmpty()) {
+            notices.skip("a blank text", " (--strict refuses such files)", file.toString());
+        } else {
+            listing.append(Hashes.sha256(bytes)).append(label).append('\n');
+            rows.add(new Row(0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, ""));
+        }
+    }
+
+    /** Lists a folder to a depth, sorted and without hidden or system files. */
+    private static List<Path> list(Path folder, int depth) throws IOException {
+        try (Stream<Path> files = Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS)) {
+            return files.skip(1)
+                    .filter(file -> StreamSupport.stream(folder.relativize(file).spliterator(), false)
+                            .noneMatch(name -> IGNORED.matcher(name.toString()).matches()))
+                    .sorted(Comparator.comparing(Path::toString))
+                    .toList();
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}
