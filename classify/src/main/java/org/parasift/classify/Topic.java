@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 
 /**
- * Reports whether an article is about geopolitics.
+ * Reports whether an article is about the model's topic, which is geopolitics for the built-in model.
  *
  * @param status the result of applying the {@linkplain TopicModel topic model's} thresholds
- * @param probability the probability of geopolitics; empty if the topic was not checked
+ * @param probability the probability that the article is on-topic; empty if the topic was not checked
  */
 public record Topic(Status status, OptionalDouble probability) {
     /** The result for an article in a language that the topic model does not support. */
@@ -15,12 +15,12 @@ public record Topic(Status status, OptionalDouble probability) {
 
     /** Lists the possible results. */
     public enum Status {
-        /** The article is about geopolitics. */
-        GEOPOLITICS,
+        /** The article is about the model's topic. */
+        ON_TOPIC,
         /** The topic is uncertain. The topic filter keeps the article and marks its paragraphs for review. */
         REVIEW,
         /** The article is about another topic. The topic filter drops all its paragraphs. */
-        OTHER,
+        OFF_TOPIC,
         /** The article is not in English, so the topic filter does not apply. */
         NOT_CHECKED;
 

@@ -65,12 +65,12 @@ record TopicFilter(TopicModel model, boolean enabled) {
 
         /** Returns the log-odds of spam that the topic alone gives each paragraph. */
         double score() {
-            return compute() == Topic.Status.OTHER ? bias - logit : -LIMIT;
+            return compute() == Topic.Status.OFF_TOPIC ? bias - logit : -LIMIT;
         }
 
         List<Reason> reasons() {
             return new ArrayList<>(
-                    compute() == Topic.Status.OTHER
+                    compute() == Topic.Status.OFF_TOPIC
                             ? List.of(new Reason("bias", 1, bias), new Reason("topic", Link.logistic(logit), -logit))
                             : List.of(new Reason("bias", 1, -LIMIT)));
         }

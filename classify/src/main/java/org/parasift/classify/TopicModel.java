@@ -98,8 +98,8 @@ public final class TopicModel {
     Topic.Status status(double logit) {
         double probability = Link.logistic(logit);
         return probability < threshold
-                ? Topic.Status.OTHER
-                : probability < review ? Topic.Status.REVIEW : Topic.Status.GEOPOLITICS;
+                ? Topic.Status.OFF_TOPIC
+                : probability < review ? Topic.Status.REVIEW : Topic.Status.ON_TOPIC;
     }
 
     void write(ModelWriter to) throws IOException {

@@ -41,11 +41,11 @@ class TopicFilterTest {
     @Test
     void theTitleDecidesTheTopic() {
         CleanedArticle kept = cleaner.withTitle(() -> "Talks on sanctions").clean(STORY);
-        assertThat(status(kept)).isEqualTo(Topic.Status.GEOPOLITICS);
+        assertThat(status(kept)).isEqualTo(Topic.Status.ON_TOPIC);
         assertThat(kept.verdicts()).allMatch(verdict -> verdict.decision() == Decision.KEEP);
 
         CleanedArticle dropped = cleaner.withTitle(() -> "Talks on cricket").clean(STORY);
-        assertThat(status(dropped)).isEqualTo(Topic.Status.OTHER);
+        assertThat(status(dropped)).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(dropped.outcome()).isEqualTo(Outcome.EMPTIED);
         assertThat(dropped.verdicts()).allMatch(verdict -> verdict.basis() == Basis.SUBJECT);
     }
@@ -79,7 +79,7 @@ class TopicFilterTest {
     @Test
     void withoutTheFilterTheTopicIsStillReported() {
         CleanedArticle result = cleaner.withTitle(() -> "cricket").anySubject().clean(STORY);
-        assertThat(status(result)).isEqualTo(Topic.Status.OTHER);
+        assertThat(status(result)).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(result.text()).isEqualTo(STORY);
         assertThat(cleaner.anySubject().clean(STORY).verdicts())
                 .allMatch(verdict -> verdict.decision() == Decision.KEEP);

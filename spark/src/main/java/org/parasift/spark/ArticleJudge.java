@@ -51,7 +51,7 @@ final class ArticleJudge {
             .add("status", DataTypes.StringType)
             .add("reason", DataTypes.StringType)
             .add("topic", DataTypes.StringType)
-            .add("geopolitics", DataTypes.DoubleType);
+            .add("topic_probability", DataTypes.DoubleType);
 
     private static final String PREFIX = "parasift_";
 

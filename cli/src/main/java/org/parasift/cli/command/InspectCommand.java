@@ -63,7 +63,7 @@ final class InspectCommand extends Verb {
                         : "none: there is no label " + spam)
                 + "\n");
         model.topicModel()
-                .ifPresent(topic -> text.append("topic        P(geopolitics): other below "
+                .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
         text.append("\nrecipe\n").append(model.recipe().toString().indent(2));

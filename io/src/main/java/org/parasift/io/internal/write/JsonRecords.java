@@ -31,12 +31,12 @@ public final class JsonRecords {
         return outcome == Outcome.USUAL ? ours : ours.put("outcome", outcome.field());
     }
 
-    /** Adds the outcome and, if the model has a topic model, the topic and the probability of geopolitics. */
+    /** Adds the outcome and, if the model has a topic model, the topic and its probability. */
     static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
         withOutcome(ours, result.outcome());
         result.topic().ifPresent(topic -> ours.put("topic", topic.status().field())
                 .putJson(
-                        "geopolitics",
+                        "topic_probability",
                         topic.probability().isPresent()
                                 ? Decimals.probability(topic.probability().getAsDouble())
                                 : "null"));
