@@ -11,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.HelpLayout;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
@@ -26,24 +27,23 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** The program: its verbs, and what becomes of failures. It ends with an {@link ExitCode}. */
+/** Parses the command line, runs a command and converts failures to an {@link ExitCode}. */
 @Command(
         name = "parasift",
-        description = "Sorts the paragraphs of scraped news text: the story, or the site around it. Results go to"
-                + " standard output, messages to standard error; - stands for either wherever a file is named."
-                + " Colours are for terminals only, and never with NO_COLOR.",
+        description = "Removes boilerplate from scraped news. Results go to standard output and messages to standard"
+                + " error. Use - as a file name for standard input or output.",
         mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:done", "1:bad input, or reading or writing failed", "2:wrong usage", "3:unusable model"},
+        exitCodeList = {"0:success", "1:bad input or an I/O error", "2:wrong usage", "3:unusable model"},
         footer = """
 
                 Examples:
-                  parasift train                        train on the seeds, write model/parasift.psm
-                  parasift classify article.txt         a line of CSV for every paragraph
-                  parasift clean article.txt            the article without its spam
-                  parasift explain article.txt --paragraph 3
-                  parasift COMMAND --help               what else a command can do""")
+                  parasift clean article.txt                 print an article without its boilerplate
+                  parasift clean articles.csv -o clean.csv   clean a table
+                  parasift classify article.txt              print a prediction for every paragraph
+                  parasift train                             train on the seed articles
+                  parasift COMMAND --help                    list a command's options""")
 public final class Parasift {
     private Parasift() {}
 
@@ -63,7 +63,7 @@ public final class Parasift {
         return run(console, verbs, args);
     }
 
-    /** Runs one of these verbs; all it has to say is said when this returns. */
+    /** Runs one of the commands and flushes its output. */
     public static int run(Console console, List<Callable<Integer>> verbs, String... args) {
         StringWriter help = new StringWriter();
         CommandLine program = program(console, verbs);
@@ -74,7 +74,7 @@ public final class Parasift {
             console.counts().line().ifPresent(console::say);
         } catch (OutOfMemoryError e) {
             // Everything a verb holds is garbage by now; saying so is possible.
-            console.complain("out of memory; give the virtual machine more with PARASIFT_JAVA_OPTS=-Xmx8g");
+            console.complain("out of memory; increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g");
             code = ExitCode.BAD_INPUT;
         }
         return printed(console, help.toString().replace("\r\n", "\n"), code);
@@ -105,19 +105,9 @@ public final class Parasift {
             console.counts().cancel();
             return failure(console, e);
         });
-        headings(program);
-        program.getSubcommands().values().forEach(Parasift::headings);
+        HelpLayout.applyTo(program);
+        program.getSubcommands().values().forEach(HelpLayout::applyTo);
         return program;
-    }
-
-    private static void headings(CommandLine command) {
-        command.getCommandSpec()
-                .usageMessage()
-                .sortOptions(false)
-                .descriptionHeading("%n")
-                .parameterListHeading("%nParameters:%n")
-                .optionListHeading("%nOptions:%n")
-                .commandListHeading("%nCommands:%n");
     }
 
     private static int nothingAsked(Console console, CommandLine program) {
@@ -161,7 +151,7 @@ public final class Parasift {
         if (e instanceof OutOfMemoryError full) {
             throw full;
         }
-        console.complain("a fault of the program, please report it: " + e);
+        console.complain("internal error (a fault of the program, not the input); please report it: " + e);
         if (System.getenv("PARASIFT_TRACE") != null) {
             e.printStackTrace(console.err());
         }

@@ -54,12 +54,25 @@ class HelpTest {
     }
 
     @Test
+    void commonOptionsComeBeforeTheGroups() {
+        assertThat(Run.in(root, "", "clean", "--help").out())
+                .containsSubsequence(
+                        "\nOptions:\n  -o, --output",
+                        "--removed=",
+                        "\nPhrase rules:\n",
+                        "--keep=",
+                        "\nColumn names:\n",
+                        "--text-column=",
+                        "--help");
+    }
+
+    @Test
     void theProgramHasAManualPageOfItsVerbs() {
         String page = Run.in(root, "", "man").out();
         verbs().forEach(verb -> assertThat(page).contains("\n.TP\n.B " + verb + "\n"));
         Run none = Run.in(root, "", "man", "frobnicate");
         assertThat(none.code()).isEqualTo(ExitCode.WRONG_USAGE);
-        assertThat(none.err()).contains("no verb 'frobnicate' (expected one of train, ");
+        assertThat(none.err()).contains("no command 'frobnicate' (expected one of clean, ");
     }
 
     @Test
@@ -71,7 +84,7 @@ class HelpTest {
                 .isEqualTo(Run.in(root, "", "--help").out());
         Run none = Run.in(root, "", "help", "claen");
         assertThat(none.code()).isEqualTo(ExitCode.WRONG_USAGE);
-        assertThat(none.err()).contains("no verb 'claen' (did you mean clean? ");
+        assertThat(none.err()).contains("no command 'claen' (did you mean clean? ");
     }
 
     @Test

@@ -100,7 +100,8 @@ class HouseRulesTest {
     @ArchTest
     static final ArchRule trainersLiveInTrainFitOnly = noClasses()
             .that()
-            .resideOutsideOfPackages("org.parasift.train.fit..", "org.parasift.train.tribuo..")
+            .resideOutsideOfPackages(
+                    "org.parasift.train.fit..", "org.parasift.train.tribuo..", "org.parasift.train.finetune..")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage(

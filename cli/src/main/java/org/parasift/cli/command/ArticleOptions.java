@@ -12,10 +12,10 @@ public class ArticleOptions extends ReadingOptions {
     @Option(
             names = {"--id-column", "--id-field"},
             paramLabel = "NAME",
-            description = "Column or field that names the record (default: id; without it, file and line).")
+            description = "Column or field identifying the record (default: id, or the file name and line number).")
     private String id = "id";
 
-    @Option(names = "--whole", description = "Each text is one paragraph, line breaks and all.")
+    @Option(names = "--whole", description = "Treat each text as one paragraph, even if it contains line breaks.")
     private boolean whole;
 
     private boolean wholeRecords;

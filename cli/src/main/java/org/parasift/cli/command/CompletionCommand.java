@@ -10,10 +10,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
 /** Prints a script with which a shell completes verbs and options. */
-@Command(
-        name = "completion",
-        description = "Prints a script with which bash, zsh or fish completes verbs, options and their values.",
-        footer = """
+@Command(name = "completion", description = "Prints a completion script for bash, zsh or fish.", footer = """
 
                 Examples:
                   source <(parasift completion bash)

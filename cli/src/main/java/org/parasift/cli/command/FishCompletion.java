@@ -18,8 +18,7 @@ final class FishCompletion {
         completion.options(program, NO_VERB);
         for (CommandLine verb : program.subcommands().values()) {
             CommandSpec spec = verb.getCommandSpec();
-            completion.complete(
-                    NO_VERB, "-f -a " + spec.name(), spec.usageMessage().description());
+            completion.complete(NO_VERB, "-f -a " + spec.name(), ManPage.summary(spec));
             completion.options(spec, "__fish_seen_subcommand_from " + spec.name());
         }
         return completion.script.toString();

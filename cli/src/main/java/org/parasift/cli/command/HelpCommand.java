@@ -6,13 +6,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints what {@code --help} prints. */
-@Command(name = "help", description = "Prints the help of the program or of a verb, as --help does.", footer = """
+@Command(name = "help", description = "Prints the help for a command.", footer = """
 
                 Examples:
                   parasift help
                   parasift help classify""")
 final class HelpCommand extends Verb {
-    @Parameters(arity = "0..1", paramLabel = "VERB", description = "A verb (default: the program itself).")
+    @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "The command (default: list all commands).")
     private @Nullable String verb;
 
     @Override

@@ -16,7 +16,7 @@ final class JsonOption {
             names = "--json",
             converter = OptionValues.FiguresPath.class,
             paramLabel = "FILE",
-            description = "Write the figures as JSON; - for standard output, instead of the text.")
+            description = "Write the metrics as JSON. With -, print them instead of the text output.")
     private @Nullable Path json;
 
     /** Whether standard output is for the JSON. */

@@ -6,16 +6,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints the help as a manual page. */
-@Command(
-        name = "man",
-        description = "Prints the manual page of the program or of a verb, in the form that man reads.",
-        footer = """
+@Command(name = "man", description = "Prints a manual page in roff format.", footer = """
 
                 Examples:
                   parasift man | man -l -
                   parasift man classify > ~/.local/share/man/man1/parasift-classify.1""")
 final class ManCommand extends Verb {
-    @Parameters(arity = "0..1", paramLabel = "VERB", description = "A verb (default: the program itself).")
+    @Parameters(arity = "0..1", paramLabel = "COMMAND", description = "The command (default: the overview page).")
     private @Nullable String verb;
 
     @Override

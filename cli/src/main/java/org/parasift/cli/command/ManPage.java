@@ -24,29 +24,29 @@ final class ManPage {
         String version = String.join(" ", spec.root().version());
         page.append(".TH " + escape(name.toUpperCase(Locale.ROOT)) + " 1 \"\" \"" + escape(version) + "\"\n");
         section("NAME");
-        text(name + " - " + firstSentence(spec.usageMessage().description()));
+        text(name + " - " + summary(spec));
         section("SYNOPSIS");
         Help help = new Help(spec, Help.defaultColorScheme(Ansi.OFF));
         text(help.synopsis(0).strip().replaceAll("\\s+", " "));
         section("DESCRIPTION");
-        text(plain(spec.usageMessage().description()));
+        text((plain(spec.usageMessage().header()) + " "
+                        + plain(spec.usageMessage().description()))
+                .strip());
         if (!spec.subcommands().isEmpty()) {
             section("COMMANDS");
-            spec.subcommands()
-                    .forEach((verb, command) ->
-                            item(verb, command.getCommandSpec().usageMessage().description()));
+            spec.subcommands().forEach((verb, command) -> item(verb, summary(command.getCommandSpec()) + "."));
         }
         if (spec.positionalParameters().stream().anyMatch(parameter -> !parameter.hidden())) {
             section("PARAMETERS");
             spec.positionalParameters().forEach(parameter -> item(parameter.paramLabel(), parameter.description()));
         }
-        section("OPTIONS");
-        for (OptionSpec option : spec.options()) {
-            if (!option.hidden()) {
+        HelpLayout.groups(spec).forEach((heading, options) -> {
+            section(heading.toUpperCase(Locale.ROOT));
+            for (OptionSpec option : options) {
                 String value = option.arity().max() > 0 ? "=" + option.paramLabel() : "";
                 item(String.join(", ", option.names()) + value, option.description());
             }
-        }
+        });
         section("EXIT STATUS");
         spec.root().usageMessage().exitCodeList().forEach((code, meaning) -> item(code, meaning));
         footer(String.join("\n", spec.usageMessage().footer()));
@@ -78,6 +78,12 @@ final class ManPage {
 
     private void text(String text) {
         page.append(escape(text)).append('\n');
+    }
+
+    /** Returns a command's one-line summary, without the full stop. */
+    static String summary(CommandSpec command) {
+        String[] header = command.usageMessage().header();
+        return firstSentence(header.length > 0 ? header : command.usageMessage().description());
     }
 
     /** What a description says first, without the full stop. */

@@ -23,7 +23,7 @@ public final class OptionValues {
             if (count >= 0 && count <= Integer.MAX_VALUE) {
                 return (int) count;
             }
-            throw new TypeConversionException("'" + value + "' is no count (expected 0 or more)");
+            throw new TypeConversionException("'" + value + "' is not a count (expected 0 or more)");
         }
     }
 
@@ -39,7 +39,7 @@ public final class OptionValues {
                 int unit = form.group(2).isEmpty() ? 0 : 1 + "kmg".indexOf(form.group(2));
                 return number << (10 * unit);
             }
-            throw new TypeConversionException("'" + value + "' is no size (expected 65536, 64k, 256m or 1g)");
+            throw new TypeConversionException("'" + value + "' is not a size (expected 65536, 64k, 256m or 1g)");
         }
     }
 
@@ -49,7 +49,8 @@ public final class OptionValues {
         public Double convert(String value) {
             double share = number(value);
             if (!(share > 0 && share < 1)) {
-                throw new TypeConversionException("'" + value + "' (expected a share between 0 and 1, as 0.995)");
+                throw new TypeConversionException(
+                        "'" + value + "' (expected a fraction between 0 and 1, such as 0.995)");
             }
             return share;
         }
@@ -74,7 +75,7 @@ public final class OptionValues {
             return Charsets.ofLabel(value)
                     .map(Charset::name)
                     .orElseThrow(() -> new TypeConversionException("'" + value
-                            + "' is no character set (expected utf-8, windows-1252, shift_jis or the like)"));
+                            + "' is not a charset (expected a name such as utf-8, windows-1252 or shift_jis)"));
         }
     }
 
@@ -92,7 +93,7 @@ public final class OptionValues {
                     return new Tuning.LeastCost(fp, fn);
                 }
             }
-            throw new TypeConversionException("'" + value + "' (expected costs from 0 on, as fp=20,fn=1)");
+            throw new TypeConversionException("'" + value + "' (expected non-negative costs, such as fp=20,fn=1)");
         }
     }
 

@@ -12,9 +12,7 @@ import picocli.CommandLine.Option;
 
 /** Options for output that can be continued after an interruption. */
 final class OutputOptions extends SingleOutputOption {
-    @Option(
-            names = "--resume",
-            description = "Continue the interrupted run that was writing this output; no record twice, none lost.")
+    @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
     private boolean resume;
 
     boolean resume() {

@@ -22,21 +22,19 @@ final class PhraseOptions {
     @Option(
             names = "--keep",
             paramLabel = "PHRASE",
-            description =
-                    "Keep every paragraph that holds these words in a row, whatever the model says. May be repeated.")
+            description = "Always keep paragraphs that contain this phrase. Can be repeated.")
     private List<String> keep = new ArrayList<>();
 
     @Option(
             names = "--drop",
             paramLabel = "PHRASE",
-            description =
-                    "Drop every paragraph that holds these words in a row, unless --keep keeps it. May be repeated.")
+            description = "Drop paragraphs that contain this phrase, unless --keep matches too. Can be repeated.")
     private List<String> drop = new ArrayList<>();
 
-    @Option(names = "--keep-file", paramLabel = "FILE", description = "Phrases for --keep, one a line.")
+    @Option(names = "--keep-file", paramLabel = "FILE", description = "Read --keep phrases from a file, one per line.")
     private List<Path> keepFiles = new ArrayList<>();
 
-    @Option(names = "--drop-file", paramLabel = "FILE", description = "Phrases for --drop, one a line.")
+    @Option(names = "--drop-file", paramLabel = "FILE", description = "Read --drop phrases from a file, one per line.")
     private List<Path> dropFiles = new ArrayList<>();
 
     @Spec(Spec.Target.MIXEE)

@@ -18,61 +18,61 @@ class ReadingOptions implements Serializable {
     @Option(
             names = "--from",
             paramLabel = "FORMAT",
-            description =
-                    "text, lines (a text a line), csv, tsv, jsonl (any JSON), xlsx, parquet, html, xml (and feeds), mhtml or warc (ARC and"
-                            + " WET too); default: by content and suffix. Labelled data is a table or JSON.")
+            description = "Input format: text, lines (one text per line), csv, tsv, jsonl (any JSON), xlsx, parquet,"
+                    + " html, xml (including feeds), mhtml or warc (including ARC and WET). Default: detected from"
+                    + " the content and file name.")
     private @Nullable Format from;
 
     @Option(
             names = {"--text-column", "--text-field"},
             paramLabel = "NAME",
-            description = "Column or field with the text (default: text).")
+            description = "Column or field containing the text (default: text).")
     String text = "text";
 
     @Option(
             names = {"--label-column", "--label-field"},
             paramLabel = "NAME",
-            description = "Column or field with the label, where labels are read (default: label).")
+            description = "Column or field containing the label of labelled data (default: label).")
     String label = "label";
 
     @Option(
             names = {"--article-column", "--article-field"},
             paramLabel = "NAME",
-            description =
-                    "Column that names the article, where a row is a paragraph (default: article); \"\" for a text a row.")
+            description = "Column identifying the article if rows are paragraphs (default: article). Use \"\" to treat"
+                    + " each row as a separate text.")
     private @Nullable String article;
 
     @Option(
             names = {"--paragraph-column", "--paragraph-field"},
             paramLabel = "NAME",
-            description =
-                    "Column with the paragraph's number (default: paragraph); \"\" takes an article's rows in their order.")
+            description = "Column containing the paragraph number (default: paragraph). Use \"\" to keep the rows in"
+                    + " file order.")
     private @Nullable String paragraph;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
             converter = OptionValues.CharacterSet.class,
-            description =
-                    "Character set of the input, such as windows-1251 (default: UTF-8 or what the bytes say; windows-1252 is recognised).")
+            description = "Input charset, such as windows-1251 (default: detected; UTF-8, UTF-16 or windows-1252).")
     private @Nullable String encoding;
 
     @Option(
             names = "--lenient",
-            description = "Replace malformed UTF-8 and NUL by U+FFFD, count them, and end with 0 although records"
-                    + " failed; of labelled data leave out what cannot be read.")
+            description = "Replace malformed UTF-8 and NUL with U+FFFD, skip unreadable labelled rows, and exit with 0"
+                    + " even if records fail.")
     private boolean lenient;
 
     @Option(
             names = "--strict",
-            description = "End with an error at the first record that cannot be used (default: count it and go on).")
+            description = "Stop at the first record that cannot be read (default: report it and continue).")
     private boolean strict;
 
     @Option(
             names = "--largest-record",
             paramLabel = "SIZE",
             converter = OptionValues.Size.class,
-            description = "Refuse records that are larger, unpacked (default: 256m, or a 32nd of Java's memory).")
+            description = "Maximum decompressed size of a record (default: 256m, or 1/32 of the heap if that is"
+                    + " smaller).")
     long largestRecord = ReadOptions.DEFAULT.largestRecord();
 
     Optional<Format> from() {

@@ -30,12 +30,9 @@ abstract class SeparateProgram implements Callable<Integer> {
     }
 
     /** {@code parasift bench}. */
-    @Command(
-            name = "bench",
-            description = "Measures tokenizer, features and model against named peers, and writes a report.",
-            footer = """
+    @Command(name = "bench", description = "Runs benchmarks and writes reports.", footer = """
 
-                    The benchmarks are a program of their own, bench/target/benchmarks.jar, which ./parasift builds and starts.
+                    ./parasift builds and runs the benchmarks as a separate program, bench/target/benchmarks.jar.
 
                     Examples:
                       ./parasift bench --help
@@ -47,12 +44,9 @@ abstract class SeparateProgram implements Callable<Integer> {
     }
 
     /** {@code parasift spark}. */
-    @Command(
-            name = "spark",
-            description = "Classifies and cleans a corpus that is too large for one machine, on Apache Spark.",
-            footer = """
+    @Command(name = "spark", description = "Classifies and cleans a large corpus on Apache Spark.", footer = """
 
-                    This is a program of its own, spark/target/parasift-spark.jar, which ./parasift builds and starts.
+                    ./parasift builds and runs the job as a separate program, spark/target/parasift-spark.jar.
 
                     Examples:
                       ./parasift spark --help

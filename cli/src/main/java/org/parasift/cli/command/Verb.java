@@ -62,7 +62,7 @@ abstract class Verb implements Callable<Integer> {
             String likely = Suggestion.question(Suggestion.of(String.valueOf(name), verbs.keySet()));
             String all = String.join(", ", verbs.keySet());
             throw new ParameterException(
-                    spec.commandLine(), "no verb '" + name + "' (" + likely + "expected one of " + all + ")");
+                    spec.commandLine(), "no command '" + name + "' (" + likely + "expected one of " + all + ")");
         }
         return named.getCommandSpec();
     }

@@ -7,13 +7,12 @@ import java.util.concurrent.Callable;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.output.Console;
 
-/** The verbs of the program. */
+/** Lists and creates the commands. */
 public final class Verbs {
     /** All of them, in the order in which the help lists them. */
-    public static final List<String> NAMES =
-            List.of(("train label agree adapt evaluate tune compare classify clean restore"
-                            + " explain inspect spark bench help completion man")
-                    .split(" ", -1));
+    public static final List<String> NAMES = List.of(("clean classify explain restore train evaluate compare tune"
+                    + " label agree adapt inspect spark bench help completion man")
+            .split(" ", -1));
 
     /** These tell about other verbs. */
     private static final Set<String> ABOUT_VERBS = Set.of("help", "completion", "man");

@@ -1,0 +1,100 @@
+package org.parasift.cli.command;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/**
+ * Lays out the help of a command: a short synopsis, the common options, then the others by group. Picocli's argument groups
+ * cannot do this, because they also change how options are parsed and cannot span mixins. Internal to the command line.
+ */
+public final class HelpLayout {
+    /** The most common options, which precede a command's own. */
+    private static final List<String> FIRST = List.of("--output", "--out-dir", "--to", "--model");
+
+    private static final List<Group> GROUPS = List.of(
+            new Group("Topic options", "--any-subject --subject-threshold"),
+            new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
+            new Group(
+                    "Training options",
+                    "--trainer --trainer-config --recipe --compact --calibration --preset --shipped"),
+            new Group(
+                    "Input options",
+                    "--from --encoding --whole --na-is-label --strict --lenient --largest-record --largest-ratio"),
+            new Group(
+                    "Column names",
+                    "--text-column --id-column --label-column --article-column --paragraph-column --site-column --kind-column --sure-column"),
+            new Group("Large inputs", "--threads --resume"),
+            new Group("General options", "--help --version"));
+
+    private record Group(String heading, List<String> options) {
+        Group(String heading, String options) {
+            this(heading, List.of(options.split(" ", -1)));
+        }
+    }
+
+    private HelpLayout() {}
+
+    /**
+     * Applies the layout.
+     *
+     * @param command the program or one of its commands
+     */
+    public static void applyTo(CommandLine command) {
+        UsageMessageSpec usage = command.getCommandSpec().usageMessage();
+        usage.sortOptions(false)
+                .abbreviateSynopsis(true)
+                .longOptionsMaxWidth(24)
+                .descriptionHeading("%n")
+                .parameterListHeading("%nParameters:%n")
+                .commandListHeading("%nCommands:%n");
+        Map<String, CommandLine.IHelpSectionRenderer> sections = new LinkedHashMap<>(usage.sectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_HEADER, help -> "");
+        sections.put(UsageMessageSpec.SECTION_KEY_DESCRIPTION, HelpLayout::description);
+        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, HelpLayout::options);
+        usage.sectionMap(sections);
+    }
+
+    private static String description(Help help) {
+        return help.description().isEmpty() ? "\n" + help.header() : help.header() + help.description();
+    }
+
+    private static String options(Help help) {
+        StringBuilder text = new StringBuilder();
+        groups(help.commandSpec()).forEach((heading, options) -> {
+            text.append('\n').append(heading).append(":\n");
+            text.append(help.optionListExcludingGroups(
+                    options, help.createDefaultLayout(), null, help.parameterLabelRenderer()));
+        });
+        return text.toString();
+    }
+
+    /** Returns a command's visible options by heading, in display order. */
+    static Map<String, List<OptionSpec>> groups(CommandSpec command) {
+        List<OptionSpec> common = new ArrayList<>(command.options());
+        common.removeIf(OptionSpec::hidden);
+        Map<String, List<OptionSpec>> groups = new LinkedHashMap<>();
+        groups.put("Options", common);
+        for (Group group : GROUPS) {
+            List<OptionSpec> options = group.options().stream()
+                    .flatMap(name -> common.stream()
+                            .filter(option -> List.of(option.names()).contains(name)))
+                    .toList();
+            common.removeAll(options);
+            groups.put(group.heading(), options);
+        }
+        common.sort(Comparator.comparingInt(option -> {
+            int place = FIRST.indexOf(option.longestName());
+            return place < 0 ? FIRST.size() : place;
+        }));
+        groups.values().removeIf(List::isEmpty);
+        return groups.size() == 1 ? Map.of("Options", groups.values().iterator().next()) : groups;
+    }
+}
