@@ -75,7 +75,7 @@ class RestoreTest {
         assertThat(restored.out()).isEqualTo(all.toString());
         Run other = Run.in(root, clean.out() + "x", "restore", "-", "--removed", removed);
         assertThat(other.code()).isEqualTo(1);
-        assertThat(other.err()).contains("text that no line accounts for");
+        assertThat(other.err()).contains("the cleaned file is too long");
         assertThat(Run.in(root, "x", "restore", "-", "--removed", removed).code())
                 .isEqualTo(1);
     }

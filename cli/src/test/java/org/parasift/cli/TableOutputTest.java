@@ -6,12 +6,19 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.CleanedRecords;
 
 /** In the tables below, a slash is a line feed and a tilde is a carriage return. */
 class TableOutputTest {
@@ -26,10 +33,13 @@ class TableOutputTest {
         text/Advert/Talks/                             => text/""/Talks/
         id,text/                                       => id,text/
         id,text/1,Talks,extra/2,Advert/                => id,text/1,Talks,extra/2,/
-        article,paragraph,text/a,0,Talks/b,0,Talks/a,1,Advert/a,2,/ => article,paragraph,text/a,0,Talks/a,1,/a,2,/b,0,Talks/
+        article,paragraph,text/a,0,Talks/b,0,Talks/a,1,Advert/a,2,/ => article,paragraph,text/a,0,Talks/b,0,Talks/a,1,/a,2,/
         """)
     void aTableIsCleanedAndRestored(String table, String expected) throws IOException {
-        for (String charset : List.of("UTF-8", "windows-1252")) {
+        for (String charset : List.of("UTF-8", "windows-1252", "UTF-16", "x-UTF-16LE-BOM")) {
+            if (charset.contains("16") && table.equals("id,text/")) {
+                continue; // no record carries the charset
+            }
             Path in = Files.writeString(root.resolve("in.csv"), lines(table), Charset.forName(charset));
             assertThat(roundTrip(in, "out.csv")).isEqualTo(lines(expected));
             roundTrip(in, "out.tsv");
@@ -51,9 +61,85 @@ class TableOutputTest {
         Path in = json("{'a': [{'n': 1.50, 'text': 'Talks', 'tags': [1]}], 'b': [{'text': 'Advert', 'n': null}]}/");
         assertThat(roundTrip(in, "out.csv")).isEqualTo(lines("n,text,tags/1.50,Talks,[1]/,,/"));
         roundTrip(in, "out.jsonl");
-        assertThat(clean(json("{'text': 'A'}/{'text': 'B', 'new': 1}"), "x.csv").err())
-                .contains("column 'new'");
+        assertThat(roundTrip(json("{'text': 'Talks'}/{'new': 1, 'text': 'Talks'}"), "x.csv"))
+                .isEqualTo(lines("text,new/Talks,/Talks,1/"));
+    }
+
+    @Test
+    void aNewFieldOnAPipeIsRefused() {
+        Run run = Run.in(
+                root, "{\"text\": \"A\"}\n{\"text\": \"B\", \"new\": 1}", "clean", "-", "-o", root.resolve("x.csv"));
+        assertThat(run.err()).contains("column 'new'");
         assertThat(root.resolve("x.csv")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"null", "''", "' '", "NaN", "[]"})
+    void aMissingJsonTextPassesThrough(String value) throws IOException {
+        for (String field : List.of("text", "body")) {
+            String empty = "{'" + field + "': " + value + ", 'n': 1";
+            Path in = json(empty + "}/{'" + field + "': 'Talks', 'n': 2}/" + empty + "}/");
+            assertThat(clean(in, "out.jsonl").code()).isZero();
+            assertThat(roundTrip(in, "out.jsonl").replace('"', '\'').lines())
+                    .filteredOn(line -> line.startsWith(empty))
+                    .hasSize(2);
+            assertThat(roundTrip(in, "out.csv").replace(" ", "")).isEqualTo(lines(field + ",n/,1/Talks,2/,1/"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "windows-1252"})
+    void jsonIsRestoredInItsCharset(String charset) throws IOException {
+        String json = lines("[{'text': 'Talks in the café'},~/ {broken/ {'text': 'Advert'}]~/")
+                .replace('\'', '"');
+        roundTrip(Files.writeString(root.resolve("in.json"), json, Charset.forName(charset)), "out.jsonl");
+    }
+
+    @Test
+    void htmlInPlainTextIsConvertedAndRestored() throws IOException {
+        Path in =
+                Files.writeString(root.resolve("in.txt"), "Talks <Laughs> if a < b\n<p>Talks go on</p><p>Advert</p>\n");
+        assertThat(roundTrip(in, "out.txt").lines())
+                .filteredOn(line -> !line.isEmpty())
+                .containsExactly("Talks <Laughs> if a < b", "Talks go on");
+        roundTrip(in, "out.csv");
+        roundTrip(in, "out.jsonl");
+        String prose = "Talks use <b>bold</b>, the <br> tag and the </p> tag\n";
+        assertThat(roundTrip(Files.writeString(in, prose), "out.txt")).isEqualTo(prose);
+    }
+
+    @Test
+    void aBlankParagraphRowIsNotReportedAsSkipped() throws IOException {
+        Path in = Files.writeString(root.resolve("in.csv"), lines("article,paragraph,text/a,0,Talks/a,1,/"));
+        assertThat(clean(in, "out.csv").err()).doesNotContain("skipped");
+    }
+
+    @Test
+    void aWorkbookNameIsRefused() throws IOException {
+        assertThat(clean(json("{'text': 'Talks'}"), "out.xlsx").code()).isEqualTo(2);
+        assertThat(root.resolve("out.xlsx")).doesNotExist();
+    }
+
+    @Test
+    void skippingARecordKeepsItsWaitingRows() throws IOException {
+        Path in = Files.writeString(
+                root.resolve("in.csv"), lines("article,paragraph,text/a,0,Talks/b,0,Talks/a,1,Talks on/"));
+        ArticleCleaner cleaner = ArticleCleaner.builtIn();
+        List<String> last = new ArrayList<>();
+        for (boolean resumed : List.of(false, true)) {
+            CleanedRecords records = new CleanedRecords(OutputFormat.CSV, false);
+            try (Documents documents = ArticleIO.open(in)) {
+                Document.Text first = (Document.Text) documents.next();
+                Document.Text second = (Document.Text) documents.next();
+                if (resumed) {
+                    records.skip(first, text -> cleaner.clean(text.article()));
+                } else {
+                    records.of(first, cleaner.clean(first.article()), "");
+                }
+                last.add(records.of(second, cleaner.clean(second.article()), "").text());
+            }
+        }
+        assertThat(last.get(1)).isEqualTo(last.get(0)).startsWith("b,0,").contains("\na,1,");
     }
 
     @ParameterizedTest

@@ -177,7 +177,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private DocumentReader openFile() throws IOException {
         InputStream raw = files.open(name);
         try {
-            return DocumentReaders.open(share.counted(raw, name), name, options, blank);
+            return DocumentReaders.open(share.counted(raw, name), name, options, blank, share.mayBlock(name));
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;

@@ -41,9 +41,29 @@ class EveryArticleTest {
     void inNestedXml() throws IOException {
         for (int seed = 0; seed < 500; seed++) {
             begin(seed);
-            String xml = "<?xml version='1.0'?>" + several(() -> xml(3), "\n");
+            String xml = pick("<?xml version='1.0'?>", "") + several(() -> xml(3), "\n");
             assertThat(check(seed, xml, "a.xml")).as(xml).isEqualTo(articles);
         }
+    }
+
+    @Test
+    void inCollectionsOfBareXmlTexts() throws IOException {
+        for (int seed = 0; seed < 500; seed++) {
+            begin(seed);
+            String xml = element("corpus", bareTexts(3, pick("text", "news", "bericht", "article", "body")));
+            assertThat(check(seed, xml, "a.xml")).as(xml).isEqualTo(articles);
+        }
+    }
+
+    private String bareTexts(int depth, String name) {
+        return depth == 0 || random.nextInt(3) == 0
+                ? several(
+                        () -> element(
+                                name,
+                                pick("%", "<p>%</p><p>More.</p>", "<![CDATA[<p>%</p>]]>")
+                                        .replace("%", story())),
+                        "")
+                : several(() -> element(pick("asia", "europe", "group", "section"), bareTexts(depth - 1, name)), "");
     }
 
     @ParameterizedTest
@@ -62,6 +82,20 @@ class EveryArticleTest {
         a.txt  | Cover␊  1 of 2 DOCUMENTS␊%␊  2 of 2 DOCUMENTS␊%
         a.txt  | %␊Document LBA0000020310303er3300001␊%␊Document J000000020310304er3400002
         a.csv  | url,position,text␊a,1,%␊b,2,%␊c,1,%
+        a.csv  | url,position,text␊a,1,%␊a,1,%␊b,2,%␊b,2,%
+        a.csv  | url,position,text␊a,1,%␊a,4,%␊b,2,%␊b,7,%
+        a.csv  | url,position,text␊a,1,%␊a,2,%␊b,3,%␊b,4,%
+        -      | Unnamed: 0,text,url (long)␊0,"%␊More.",a␊1,%,b
+        -      | <article><title>T</title><body>%</body></article><article><title>T</title><body>%</body></article>
+        -      | <article><h1>T</h1><p>%<br></article>␊<article><p>%</p></article>
+        a.html | <html><p>%</p></html>␊<!doctype html><html><p>%</p></html>
+        a.xml  | <article><p>%</p></article><article><p>%</p></article>
+        a.xml  | <doc><text>%</text><text>%</text></doc>
+        a.xml  | <export><title>T</title><text id="1">%</text><text id="2">%</text></export>
+        a.xml  | <export><title>T</title><news>%</news><news>%</news></export>
+        a.xml  | <export><x><title>T</title><y>%</y></x><x><title>T</title><y>%</y></x></export>
+        a.xml  | <article><body><p>%</p><article><p>%</p></article></body></article>
+        a.txt  | Talks␊␊<p>%</p><p>More.</p>
         """)
     void commonLayoutsAreReadWhole(String name, String layout) throws IOException {
         String input = Pattern.compile("%").matcher(layout.replace('␊', '\n')).replaceAll(slot -> story());
@@ -98,9 +132,19 @@ class EveryArticleTest {
                         + "}";
             case 2, 3 -> "[" + several(() -> json(depth - 1, field), ",\n") + "]";
             default ->
-                "{" + pick("", "\"count\": 3, ", "\"tags\": [\"é\"], ")
+                "{" + pick("", "\"count\": 3, ", "\"tags\": [\"é\"], ") + (depth == 4 ? unrecognized() : "")
                         + several(() -> "\"k" + key[0]++ + "\": " + json(depth - 1, field), ", ") + "}";
         };
+    }
+
+    /** Returns nothing, or an array of articles that have no text field. */
+    private String unrecognized() {
+        String form = pick("", "\"%\"", "{\"title\": \"T\", \"description\": \"%\"}");
+        return form.isEmpty()
+                ? ""
+                : "\"briefs\": ["
+                        + several(() -> form.replace("%", "#" + articles++ + "# The envoys met on Monday."), ", ")
+                        + "], ";
     }
 
     private String xml(int depth) {
@@ -112,7 +156,12 @@ class EveryArticleTest {
         String body = pick("%", "<p>%</p><p>More.</p>", "<![CDATA[<p>%</p>]]>").replace("%", story());
         return element(
                 pick("article", "row", "item", "newsItem", "meldung"),
-                "<title>T</title>" + element(pick("body", "text"), body));
+                "<title>T</title>" + element(pick("body", "text"), body) + nested(depth));
+    }
+
+    /** Returns nothing, or an untitled article that contains another one. */
+    private String nested(int depth) {
+        return depth == 0 || random.nextInt(3) > 0 ? "" : element("article", element("body", story()) + xml(0));
     }
 
     private static String element(String name, String content) {

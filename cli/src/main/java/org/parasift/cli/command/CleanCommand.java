@@ -19,6 +19,7 @@ import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
@@ -46,6 +47,9 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 final class CleanCommand extends Verb {
+    private static final Set<Format> FIXED_COLUMNS =
+            Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
+
     @Mixin
     private final InputOptions input = new InputOptions();
 
@@ -176,6 +180,9 @@ final class CleanCommand extends Verb {
         JoinedTexts joined =
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
         CleanedRecords records = new CleanedRecords(to, removed != null);
+        if (records.isSequential()) {
+            scanColumns(records);
+        }
         DocumentRun run = new DocumentRun(console, input, files, own == null);
         int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
@@ -187,7 +194,7 @@ final class CleanCommand extends Verb {
 
             @Override
             public void skip(Document document) {
-                records.begin(document);
+                records.skip(document, text -> cleaner.forSite(text::site).clean(text.article()));
                 addToReport(cleaner, document, null);
             }
 
@@ -206,6 +213,28 @@ final class CleanCommand extends Verb {
         out.flush();
         run.sum();
         return code;
+    }
+
+    /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
+    private void scanColumns(CleanedRecords records) throws IOException {
+        List<String> names = input.names();
+        if (!names.stream()
+                .allMatch(name -> !name.equals("-")
+                        && (Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name))))) {
+            return;
+        }
+        boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
+        try (Documents documents = input.open(console)) {
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                if (oneFile
+                        && document instanceof Document.Text text
+                        && FIXED_COLUMNS.contains(text.origin().format())) {
+                    return;
+                }
+                records.expect(document);
+            }
+        }
     }
 
     private int toFolder(ArticleCleaner cleaner, @Nullable OutputFiles files, OutputFolder into) throws IOException {

@@ -14,6 +14,7 @@ import org.parasift.cli.output.RecordOutput;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The option that names the output file. */
@@ -21,8 +22,9 @@ class SingleOutputOption {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
-            description = "Write to a file, which appears when it is complete (default: -, standard output). In a"
-                    + " folder, as out/, it is named after the command.")
+            description =
+                    "Output file, created when the run completes (default: standard output). Given a folder such as"
+                            + " out/, the file is named after the command.")
     private @Nullable String output;
 
     @Spec(Spec.Target.MIXEE)
@@ -56,6 +58,11 @@ class SingleOutputOption {
             return chosen;
         }
         String name = file().map(Path::toString).orElse("").toUpperCase(Locale.ROOT);
+        if (name.matches(".*\\.(XLS[XM]?|ODS|PARQUET)")) {
+            throw new ParameterException(
+                    verb.commandLine(),
+                    output + ": " + verb.name() + " cannot write this format; use a name that ends in .csv or .jsonl");
+        }
         return bySuffix.stream()
                 .filter(format -> name.endsWith("." + format.name()))
                 .findFirst()

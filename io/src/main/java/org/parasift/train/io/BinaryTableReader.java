@@ -43,7 +43,7 @@ final class BinaryTableReader extends DataReader {
     private String sheet = "";
     private long number;
     private Optional<TableRow> lastRow = Optional.empty();
-    private final RowSampler sampler = new RowSampler(articles, this::read, () -> lastRow);
+    private final RowSampler sampler = new RowSampler(articles, this::read, () -> lastRow, () -> false);
 
     BinaryTableReader(InputStream in, boolean parquet, RecordOptions options, int ratio) throws IOException {
         super(new ByteWindow(EncodedInput.open(InputStream.nullInputStream(), Optional.empty())), options);

@@ -2,7 +2,9 @@ package org.parasift.train.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The records of one file, one after the other. Owned by one thread. */
@@ -14,6 +16,9 @@ public abstract class DataReader implements Closeable {
     final WrittenText texts;
     final ArticleFields articles;
 
+    /** Waits briefly for input, and returns true if none came. */
+    BooleanSupplier stalled = () -> false;
+
     DataReader(ByteWindow window, RecordOptions options) {
         this.window = window;
         this.options = options;
@@ -24,6 +29,26 @@ public abstract class DataReader implements Closeable {
 
     /** The next record; null at the end. {@link MalformedDataException} if nothing can be read from here on. */
     public abstract @Nullable DataRecord next() throws IOException;
+
+    /**
+     * Makes the reader stop looking ahead when the writer of a pipe is waiting for an answer.
+     *
+     * @param isStalled waits briefly for more input, and returns true if none came
+     * @return this reader
+     */
+    public DataReader interactive(BooleanSupplier isStalled) {
+        this.stalled = isStalled;
+        return this;
+    }
+
+    /**
+     * Returns the charset of the last record in the input.
+     *
+     * @return the charset that reproduces the record's bytes
+     */
+    public Charset charset() {
+        return window.input().charset();
+    }
 
     /** Returns all columns of the last record, if it is a row of a table. */
     public Optional<TableRow> row() {

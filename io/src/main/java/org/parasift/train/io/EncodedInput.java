@@ -21,8 +21,11 @@ public final class EncodedInput extends FilterInputStream {
 
     private final boolean byteOrderMark;
 
-    private EncodedInput(InputStream in, boolean byteOrderMark) {
+    private final Charset charset;
+
+    private EncodedInput(InputStream in, Charset charset, boolean byteOrderMark) {
         super(in);
+        this.charset = charset;
         this.byteOrderMark = byteOrderMark;
     }
 
@@ -49,7 +52,7 @@ public final class EncodedInput extends FilterInputStream {
         }
         start.unread(head, mark, head.length - mark);
         boolean passes = set.equals(StandardCharsets.UTF_8);
-        return new EncodedInput(passes ? start : new Transcoded(start, set), passes && mark > 0);
+        return new EncodedInput(passes ? start : new Transcoded(start, set), set, mark > 0);
     }
 
     /** Whether some bytes begin with others. */
@@ -64,7 +67,25 @@ public final class EncodedInput extends FilterInputStream {
 
     /** Whether the stream began with a byte order mark of UTF-8; that of UTF-16 says no more than the set. */
     public boolean byteOrderMark() {
-        return byteOrderMark;
+        return byteOrderMark && !isTranscoded();
+    }
+
+    /**
+     * Returns whether the stream is converted from another charset.
+     *
+     * @return false if the bytes pass through
+     */
+    public boolean isTranscoded() {
+        return !charset.equals(StandardCharsets.UTF_8);
+    }
+
+    Charset charset() {
+        return charset;
+    }
+
+    /** Returns the byte order mark of a transcoded stream, or an empty string. */
+    String transcodedMark() {
+        return byteOrderMark && isTranscoded() ? "\uFEFF" : "";
     }
 
     /** Another character set as UTF-8; what is malformed in it becomes a byte that is malformed here too. */

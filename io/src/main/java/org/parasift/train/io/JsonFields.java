@@ -93,6 +93,43 @@ final class JsonFields {
         return found.text() == null && found.wrong().isEmpty() ? new Found(found.id(), null, 0, 0, noText()) : found;
     }
 
+    /** Returns an empty text if the text field of an object is null, NaN or an empty array; otherwise {@code missing}. */
+    Found blank(String object, Found missing) {
+        try (JsonParser parser = parser(object)) {
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                int depth = parser.getParsingContext().getNestingDepth();
+                if (token != JsonToken.FIELD_NAME || (depth != 1 && depth != otherText.size())) {
+                    continue;
+                }
+                String name = parser.currentName();
+                if (name.equals(textName)
+                        || (otherText.isEmpty()
+                                ? !names.isNamed(Field.TEXT) && isTextName(name)
+                                : name.equals(otherText.get(otherText.size() - 1)))) {
+                    JsonToken value = parser.nextToken();
+                    int start = (int) parser.currentTokenLocation().getCharOffset();
+                    boolean none =
+                            value == JsonToken.VALUE_NULL || (value == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN());
+                    int length = parser.getTextLength();
+                    if (none) {
+                        return new Found(missing.id(), "", start, start + length, "");
+                    }
+                    return value == JsonToken.START_ARRAY && parser.nextToken() == JsonToken.END_ARRAY
+                            ? new Found(
+                                    missing.id(),
+                                    "",
+                                    start,
+                                    (int) parser.currentTokenLocation().getCharOffset() + 1,
+                                    "")
+                            : missing;
+                }
+            }
+            return missing;
+        } catch (IOException e) {
+            throw broken(e);
+        }
+    }
+
     private Found parse(String object) {
         if (!object.startsWith("{")) {
             throw new MalformedDataException(
@@ -310,14 +347,13 @@ final class JsonFields {
         });
     }
 
-    /** A value; of an array its only one, or labels as they would stand in a cell, {@code sport;politics}. */
+    /** Returns a scalar, or the only element of an array. Several labels stay JSON, which the corpus reader rejects. */
     private static Optional<String> value(Field field, JsonNode found) {
-        if (found.isArray() && (found.size() == 1 || field == Field.LABEL)) {
-            List<String> parts = new ArrayList<>();
-            for (JsonNode part : found) {
-                value(field, part).ifPresent(parts::add);
-            }
-            return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(";", parts));
+        if (field == Field.LABEL && (found.isArray() ? found.size() > 1 : found.has("choices"))) {
+            return Optional.of(found.toString());
+        }
+        if (found.isArray() && found.size() == 1) {
+            return value(field, found.get(0));
         }
         return found.isNull() || !found.isValueNode() ? Optional.empty() : Optional.of(found.asText());
     }

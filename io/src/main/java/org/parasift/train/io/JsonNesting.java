@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Finds articles nested inside a JSON object, so that each is either read or reported. Not thread-safe.
@@ -21,8 +22,11 @@ final class JsonNesting {
     /** A nested text without a title counts as an article from this length; shorter ones are captions, tags and the like. */
     static final int ARTICLE_CHARS = 80;
 
-    /** A string of this length counts as an article under any name. */
-    private static final int PROSE_CHARS = 400;
+    private static final Pattern SENTENCE = Pattern.compile("(?s).{19,}[.!?。][\"'”’»)]?\\s*+");
+
+    /** The titles and descriptions in these members do not belong to articles. */
+    private static final Pattern MEDIA =
+            Pattern.compile("(?i).*(image|photo|media|video|picture|thumbnail|author|tag|categor|source).*");
 
     private final JsonFields fields;
 
@@ -34,7 +38,7 @@ final class JsonNesting {
      * The contents of a wrapper.
      *
      * @param starts the offset of each object to read
-     * @param unread the member name of each long string outside those objects
+     * @param unread the member name of each text outside those objects
      * @param arrays the names of the members that hold those objects
      */
     record Contents(List<Integer> starts, List<String> unread, Set<String> arrays) {}
@@ -67,8 +71,8 @@ final class JsonNesting {
                 starts.add((int) parser.currentTokenLocation().getCharOffset());
                 JsonNode object = parser.readValueAsTree();
                 texts = texts || containsText(object, true);
-                inObjects += texts ? 0 : longStrings(object);
-            } else if (token == JsonToken.VALUE_STRING && isProse(parser.getText())) {
+                inObjects += texts ? 0 : unreadTexts(object, depth > 0);
+            } else if (token == JsonToken.VALUE_STRING && isProse(parser.getText(), depth > 0)) {
                 strings++;
             }
         } while (depth > 0);
@@ -91,16 +95,45 @@ final class JsonNesting {
         return false;
     }
 
-    private static int longStrings(JsonNode node) {
-        int count = node.isTextual() && isProse(node.asText()) ? 1 : 0;
+    /** Counts the texts in a value that has no recognized text field. A titled object counts once. */
+    private static int unreadTexts(JsonNode node, boolean inArray) {
+        int count = node.isTextual() && isProse(node.asText(), inArray) ? 1 : 0;
+        int own = 0;
         for (JsonNode child : node) {
-            count += longStrings(child);
+            int texts = unreadTexts(child, inArray || node.isArray());
+            own += child.isTextual() && node.isObject() ? texts : 0;
+            count += child.isTextual() && node.isObject() ? 0 : texts;
         }
-        return count;
+        boolean titled = inArray && hasTitle(node) && (node.has("description") || node.has("summary"));
+        return count + (own > 0 || titled ? 1 : 0);
     }
 
-    private static boolean isProse(String value) {
-        return value.length() >= PROSE_CHARS && value.indexOf(' ') >= 0;
+    /** In an array, a single sentence counts as a text. */
+    private static boolean isProse(String value, boolean inArray) {
+        return (value.length() >= ARTICLE_CHARS && (value.indexOf(' ') >= 0 || value.indexOf('。') >= 0))
+                || (inArray && SENTENCE.matcher(value).matches());
+    }
+
+    /** Returns the member name of each text in the arrays that lie outside the object whose text is at {@code path}. */
+    List<String> unread(JsonNode record, List<String> path) {
+        List<String> names = new ArrayList<>();
+        JsonNode node = record;
+        for (int depth = 0;
+                depth < path.size() - 1 && !hasTitle(node) && !fields.isTextName(path.get(depth));
+                depth++) {
+            for (Map.Entry<String, JsonNode> member : node.properties()) {
+                JsonNode value = member.getValue();
+                if (!member.getKey().equals(path.get(depth))
+                        && value.isContainerNode()
+                        && !containsText(value, true)
+                        && !fields.isTextName(member.getKey())
+                        && !MEDIA.matcher(member.getKey()).matches()) {
+                    names.addAll(Collections.nCopies(unreadTexts(value, false), member.getKey()));
+                }
+            }
+            node = node.path(path.get(depth));
+        }
+        return names;
     }
 
     /** Returns the articles inside a record, other than the one at {@code path}. */

@@ -60,7 +60,9 @@ public record JsonObject(
      * @param value of the field, JSON already
      */
     public String with(Optional<String> newText, String field, String value) {
-        String object = newText.map(other -> line.substring(0, start) + quote(other) + line.substring(end))
+        // An empty text keeps its original form, which may be null.
+        String object = newText.filter(other -> !(other.isEmpty() && text.isEmpty()))
+                .map(other -> line.substring(0, start) + quote(other) + line.substring(end))
                 .orElse(line);
         int brace = object.lastIndexOf('}');
         return object.substring(0, brace) + ", " + quote(field) + ": " + value + object.substring(brace);

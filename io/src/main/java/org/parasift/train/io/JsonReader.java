@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class JsonReader extends DataReader {
     private boolean mayHoldSeveral = true;
     private boolean isPart;
     private long elements;
+    private boolean blankTexts;
 
     /** The records of a stream; what stands before it are blank lines at the end of another file. */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
@@ -50,10 +52,30 @@ public final class JsonReader extends DataReader {
 
     JsonReader(ByteWindow window, RecordOptions options, String before) {
         super(window, options);
-        this.objects = new JsonSplitter(window, options, notices, before + window.byteOrderMark());
+        this.objects = new JsonSplitter(
+                window,
+                options,
+                notices,
+                before + window.byteOrderMark() + window.input().transcodedMark());
         this.fields = new JsonFields(options.fields());
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
+    }
+
+    /**
+     * Sets whether a text that is null, NaN or an empty array is read as an empty text instead of failing the record.
+     *
+     * @param allowed true to read such records
+     * @return this reader
+     */
+    public JsonReader withBlankTexts(boolean allowed) {
+        blankTexts = allowed;
+        return this;
+    }
+
+    @Override
+    public Charset charset() {
+        return decoder.guessed() ? Charsets.WINDOWS_1252 : super.charset();
     }
 
     @Override
@@ -61,7 +83,7 @@ public final class JsonReader extends DataReader {
         while (true) {
             row = Optional.empty();
             isPart = !together.isEmpty();
-            JsonSplitter.Piece piece = isPart ? JsonSplitter.Piece.OBJECT : objects.advance();
+            JsonSplitter.Piece piece = isPart ? JsonSplitter.Piece.OBJECT : objects.advance(stalled);
             if (piece == JsonSplitter.Piece.END) {
                 return null;
             }
@@ -127,8 +149,9 @@ public final class JsonReader extends DataReader {
     }
 
     /** The record of an object, which stands in the file as {@code original}, line breaks and all. */
-    private DataRecord record(String line, JsonFields.Found found, String original) {
+    private DataRecord record(String line, JsonFields.Found located, String original) {
         reportNested(line);
+        JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(line, located) : located;
         if (found.text() == null) {
             if (labelled && fields.lacksText(found)) {
                 objects.takeBetween();
@@ -202,12 +225,15 @@ public final class JsonReader extends DataReader {
         objects.open(byteOffsets(line, contents.starts()));
         arrays.addAll(arrays.size() < MOST_NAMES ? contents.arrays() : Set.of());
         fields.forget();
-        contents.unread()
-                .forEach(name -> notices.skip(
-                        "a long text in an unrecognized field",
-                        "; see --text-field",
-                        where() + " " + MalformedDataException.quote(name)));
+        contents.unread().forEach(this::reportUnread);
         return true;
+    }
+
+    private void reportUnread(String member) {
+        notices.skip(
+                "a text in an unrecognized field",
+                "; see --text-field",
+                where() + " " + MalformedDataException.quote(member));
     }
 
     private boolean isEmptyPage(JsonNode object) {
@@ -236,6 +262,7 @@ public final class JsonReader extends DataReader {
     private void reportNested(String line) {
         if (line.indexOf('{', 1) >= 0) {
             JsonNode object = JsonFields.tree(line);
+            nesting.unread(object, fields.path(object)).forEach(this::reportUnread);
             nesting.others(object, fields.path(object))
                     .forEach(other -> notices.skip("a text nested in another record", "; see --text-field", where()));
         }
@@ -275,7 +302,12 @@ public final class JsonReader extends DataReader {
         ByteArrayOutputStream source = new ByteArrayOutputStream();
         source.writeBytes(objects.takeBetween().getBytes(StandardCharsets.UTF_8));
         source.write(window.bytes(), window.start(), objects.next() - window.start());
-        return Base64.getEncoder().encodeToString(source.toByteArray());
+        boolean transcoded = window.input().isTranscoded() && charset().canEncode();
+        return Base64.getEncoder()
+                .encodeToString(
+                        transcoded
+                                ? source.toString(StandardCharsets.UTF_8).getBytes(charset())
+                                : source.toByteArray());
     }
 
     @Override

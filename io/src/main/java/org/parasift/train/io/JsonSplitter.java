@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Cuts a stream into JSON objects, one a line, over several lines, or in an array, and remembers what stands between them. Each
@@ -41,6 +42,7 @@ final class JsonSplitter {
     private int size;
     private int objectSize;
     private int depth;
+    private boolean onePerLine;
     private final Deque<Wrapper> wrappers = new ArrayDeque<>();
 
     private record Wrapper(long base, Iterator<Integer> starts, long end) {}
@@ -57,6 +59,11 @@ final class JsonSplitter {
 
     /** Goes to the next object, past the one before. */
     Piece advance() throws IOException {
+        return advance(() -> false);
+    }
+
+    /** Advances, giving up on an unclosed line if the input is {@code stalled}. */
+    Piece advance(BooleanSupplier stalled) throws IOException {
         window.pass(window.start() + size);
         size = 0;
         if (!nextInWrapper()) {
@@ -69,7 +76,7 @@ final class JsonSplitter {
         JsonScanner scanner = new JsonScanner();
         int end = JsonScanner.MORE;
         for (int seen = 0; end == JsonScanner.MORE; seen = window.size()) {
-            if (seen > largest || (seen > 0 && !window.fill())) {
+            if (seen > largest || (seen > 0 && (isAbandoned(stalled) || !window.fill()))) {
                 break;
             }
             end = scanner.end(window.bytes(), window.start() + seen, window.end());
@@ -86,8 +93,23 @@ final class JsonSplitter {
             pass(size);
             return tooLarge();
         }
-        line += lines(window.start(), window.start() + size);
+        long lines = lines(window.start(), window.start() + size);
+        line += lines;
+        onePerLine = lines == 1;
         return Piece.OBJECT;
+    }
+
+    /** Returns whether the window holds one unclosed line whose writer is waiting for an answer. */
+    private boolean isAbandoned(BooleanSupplier stalled) {
+        if (isInArray() || window.bytes()[window.end() - 1] != '\n' || lines(window.start(), window.end()) > 1) {
+            return false;
+        }
+        int last = window.end() - 1;
+        while (isBlank(window.bytes()[last])) {
+            last--;
+        }
+        boolean continues = "{[,:".indexOf(window.bytes()[last]) >= 0;
+        return (onePerLine || !continues) && stalled.getAsBoolean();
     }
 
     private Piece tooLarge() {

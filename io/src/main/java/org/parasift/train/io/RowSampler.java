@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ final class RowSampler {
     private final ArticleFields articles;
     private final Source source;
     private final Supplier<Optional<TableRow>> lastRead;
+    private final BooleanSupplier stalled;
     private final Deque<Buffered> ahead = new ArrayDeque<>();
     private @Nullable Exception failure;
     private Optional<TableRow> row = Optional.empty();
@@ -28,7 +30,8 @@ final class RowSampler {
 
     private record Buffered(DataRecord record, Optional<TableRow> row) {}
 
-    RowSampler(ArticleFields articles, Source source, Supplier<Optional<TableRow>> lastRead) {
+    RowSampler(ArticleFields articles, Source source, Supplier<Optional<TableRow>> lastRead, BooleanSupplier stalled) {
+        this.stalled = stalled;
         this.articles = articles;
         this.source = source;
         this.lastRead = lastRead;
@@ -37,7 +40,7 @@ final class RowSampler {
     @Nullable
     DataRecord next(Map<Field, String> names) throws IOException {
         if (!begun && articles.isAmbiguous(names)) {
-            sample();
+            sample(names);
         }
         begun = true;
         Buffered buffered = ahead.poll();
@@ -60,20 +63,20 @@ final class RowSampler {
         return row;
     }
 
-    private void sample() {
+    private void sample(Map<Field, String> names) {
         long chars = 0;
         try {
             for (DataRecord record = source.read(); record != null; record = source.read()) {
                 ahead.add(new Buffered(record, lastRead.get()));
                 chars += lastRead.get().map(TableRow::size).orElse((long)
                         record.text(Field.TEXT).length());
-                if (ahead.size() == ROWS || chars > CHARS) {
+                if (ahead.size() == ROWS || chars > CHARS || stalled.getAsBoolean()) {
                     break;
                 }
             }
         } catch (IOException | MalformedDataException e) {
             failure = e;
         }
-        articles.sample(ahead.stream().map(Buffered::record).toList());
+        articles.sample(names, ahead.stream().map(Buffered::record).toList());
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.train.io;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.train.io.RowSplitter.Quotes;
@@ -136,15 +137,16 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
         return best;
     }
 
-    /**
-     * Whether below a header with tabs every value with a comma is quoted. Waits for the rows that tell only if the first
-     * begins with a quotation mark.
-     */
-    boolean quotesCommas(ByteWindow window) throws IOException {
+    /** Returns whether every value with a comma is quoted, looking at the first rows of a tab-separated table. */
+    boolean quotesCommas(ByteWindow window, BooleanSupplier stalled) throws IOException {
         boolean quoted = false;
         boolean begins = true;
         boolean inQuotes = false;
-        for (int at = 0; at < HEAD && (at < window.size() || window.fill()); at++) {
+        for (int at = 0; at < HEAD; at++) {
+            boolean rowEnded = at > 0 && window.bytes()[window.start() + at - 1] == '\n';
+            if (at == window.size() && ((rowEnded && stalled.getAsBoolean()) || !window.fill())) {
+                break;
+            }
             byte b = window.bytes()[window.start() + at];
             inQuotes = begins ? b == '"' : inQuotes;
             begins = b == '\t' || b == '\n' || b == '\r';

@@ -39,7 +39,9 @@ public final class TableReader extends DataReader {
 
     private TableRow.Header layout;
     private Optional<TableRow> lastRow = Optional.empty();
-    private final RowSampler sampler = new RowSampler(articles, this::read, () -> lastRow);
+    private final RowSampler sampler =
+            new RowSampler(articles, this::read, () -> lastRow, () -> window.size() == 0 && stalled.getAsBoolean());
+    private boolean begun;
 
     /** Reads as far as the header; {@link MalformedDataException} if there is none that names a text. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
@@ -53,11 +55,9 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = named(header.names());
-        skipped.append(window.byteOrderMark().isEmpty() ? "" : "\u00EF\u00BB\u00BF")
+        skipped.append((window.byteOrderMark() + window.input().transcodedMark()).isEmpty() ? "" : "\u00EF\u00BB\u00BF")
                 .append(raw(0, window.start()));
-        if (header.separator() == '\t') {
-            row.commasQuoted(header.quotesCommas(window));
-        }
+
         if (header.title()) {
             notices.add("lines above the header left out", options.name());
         }
@@ -94,6 +94,10 @@ public final class TableReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
+        if (!begun && header.separator() == '\t') {
+            row.commasQuoted(header.quotesCommas(window, stalled));
+        }
+        begun = true;
         return sampler.next(names);
     }
 
@@ -301,7 +305,12 @@ public final class TableReader extends DataReader {
         if (valid && !options.lenient() && tolerant.replaced() > 0) {
             notices.add("malformed bytes outside the text column, replaced with U+FFFD", options.name() + ":" + begin);
         }
-        return new TableRow(layout, cells, List.of(), skipped + raw(window.start(), row.next()));
+        String source = skipped + raw(window.start(), row.next());
+        if (window.input().isTranscoded() && charset().canEncode()) {
+            String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
+            source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);
+        }
+        return new TableRow(layout, cells, List.of(), source);
     }
 
     /** All columns of a row that have a name. */

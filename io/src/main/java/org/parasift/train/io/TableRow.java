@@ -18,11 +18,26 @@ import java.util.Set;
  * @param cells the values; a malformed row may have more or fewer than the header
  * @param literals the values as JSON if the input has types; otherwise empty
  * @param source the bytes of the row and of everything since the previous row, as ISO 8859-1; empty if unavailable
+ * @param position the index of the row in its file if rows are grouped into articles; otherwise -1
  */
-public record TableRow(Header header, List<String> cells, List<String> literals, String source) {
+public record TableRow(Header header, List<String> cells, List<String> literals, String source, long position) {
     public TableRow {
         cells = List.copyOf(cells);
         literals = List.copyOf(literals);
+    }
+
+    TableRow(Header header, List<String> cells, List<String> literals, String source) {
+        this(header, cells, literals, source, -1);
+    }
+
+    /** Returns a copy with another {@link #source()}. */
+    public TableRow withSource(String bytes) {
+        return new TableRow(header, cells, literals, bytes, position);
+    }
+
+    /** Returns a copy with another {@link #position()}. */
+    public TableRow at(long index) {
+        return new TableRow(header, cells, literals, source, index);
     }
 
     /**

@@ -7,11 +7,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,9 +41,6 @@ public final class XmlText {
     private static final Set<String> LEADS =
             TextLines.names("title headline subtitle subheadline standfirst lead leadparagraph summary abstract p");
 
-    /** Text outside a body is kept from this length, even if it does not end like a sentence. */
-    private static final int PROSE_CHARS = 200;
-
     private static final Set<String> PARAGRAPHS = TextLines.names(
             "p para ab l head headline hl1 hl2 title item byline dateline caption h1 h2 h3 h4 h5 h6 li td cell"
                     + " line paragraph");
@@ -64,7 +59,7 @@ public final class XmlText {
 
     private XmlText() {}
 
-    /** An article with its id, which may be empty, and the simple child elements that are not part of its text. */
+    /** An article with its id, which may be empty, and its other columns. */
     public record Article(String id, String text, Map<String, String> fields) {
         public Article(String id, String text) {
             this(id, text, Map.of());
@@ -74,7 +69,8 @@ public final class XmlText {
     /** Returns the articles of one or more concatenated documents; throws if they are of a kind that holds none. */
     public static List<Article> of(String xml) {
         List<Article> articles = new ArrayList<>();
-        for (Element root : Jsoup.parse(xml, "", Parser.xmlParser()).children()) {
+        List<Element> roots = Jsoup.parse(xml, "", Parser.xmlParser()).children();
+        for (Element root : roots) {
             String other = OTHERS.get(name(root));
             if (other != null) {
                 throw new MalformedDataException(0, other, "articles; see --from text");
@@ -83,7 +79,7 @@ public final class XmlText {
                     ? root.select("> channel > item, > item, > entry, > *|entry")
                     : List.of();
             if (items.isEmpty()) {
-                addArticles(root, articles);
+                addArticles(root, roots.size() == 1, articles);
             } else {
                 items.forEach(item -> articles.add(article(item, feedContent(item), Set.of())));
             }
@@ -91,15 +87,20 @@ public final class XmlText {
         return articles.isEmpty() ? List.of(new Article("", "")) : articles;
     }
 
-    private static void addArticles(Element root, List<Article> articles) {
+    private static void addArticles(Element root, boolean only, List<Article> articles) {
         List<Element> records = XmlRecords.in(root);
-        if (records.size() < 2) {
-            articles.add(article(root, content(root), Set.of()));
+        boolean row = records.size() == 1
+                && !records.get(0).equals(root)
+                && (XmlRecords.isRow(records.get(0)) || XmlRecords.hasTitle(records.get(0)));
+        if (records.size() < 2 && !row) {
+            Article article = article(root, content(root, false), Set.of());
+            // A file that is one article is named after the file.
+            articles.add(only ? new Article("", article.text(), article.fields()) : article);
             return;
         }
         Set<Element> separate = new HashSet<>(records);
         for (Element record : records) {
-            Article article = article(record, content(record), separate);
+            Article article = article(record, content(record, true), separate);
             if (hasProse(article) || record.stream().skip(1).noneMatch(separate::contains)) {
                 articles.add(article);
             }
@@ -111,23 +112,23 @@ public final class XmlText {
     }
 
     private static boolean hasProse(Article article) {
-        return article.text().lines().anyMatch(line -> line.length() >= PROSE_CHARS || line.matches(".{20,}[.!?\"”。]"));
+        return article.text().lines().anyMatch(XmlRecords::isProse);
     }
 
     private static Article article(Element record, List<Element> parts, Set<Element> separate) {
         Lines lines = new Lines(element -> !element.equals(record) && separate.contains(element));
         parts.forEach(part -> part.filter(lines));
         lines.addLines(HtmlText.ofValue(XmlRecords.attributeText(record)));
-        Map<String, StringJoiner> values = new LinkedHashMap<>();
         Set<Element> inText = new HashSet<>(parts);
-        for (Element child : inText.contains(record) ? List.<Element>of() : record.children()) {
-            if (!inText.contains(child) && child.childrenSize() == 0) {
-                values.computeIfAbsent(name(child), key -> new StringJoiner("\n"))
-                        .add(child.hasAttr("href") ? child.attr("href") : child.text());
-            }
-        }
-        Map<String, String> fields = new LinkedHashMap<>();
-        values.forEach((key, value) -> fields.put(key, value.toString()));
+        boolean whole = inText.contains(record);
+        // Titles are both the first paragraph and a column.
+        Map<String, String> fields = XmlFields.of(
+                record,
+                child -> separate.contains(child)
+                        || ((whole || inText.contains(child))
+                                && !XmlRecords.TITLES.contains(name(child))
+                                && !ABOUT.contains(name(child))
+                                && record.equals(child.parent())));
         String id = record.hasAttr("xml:id") ? record.attr("xml:id") : record.attr("id");
         return new Article(
                 id.isEmpty() ? fields.getOrDefault("guid", fields.getOrDefault("id", "")) : id,
@@ -147,17 +148,36 @@ public final class XmlText {
                 .toList();
     }
 
-    /** Returns the body with its headline and lead, or the whole element if it has no structured body. */
-    private static List<Element> content(Element article) {
+    /**
+     * Returns the body with its headline, lead and other prose, or the whole element if it has no body.
+     *
+     * @param inCollection whether the article is one of several; its short children are then fields, not paragraphs
+     */
+    private static List<Element> content(Element article, boolean inCollection) {
         Set<String> bodies = name(article).equals("tei") ? Set.of("text") : Set.of("body", "main", "text");
         List<Element> children = article.children();
-        return children.stream().anyMatch(child -> bodies.contains(name(child)) && child.childrenSize() > 0)
-                ? children.stream()
-                        .filter(child -> bodies.contains(name(child))
-                                || LEADS.contains(name(child))
-                                || (!name(child).equals("head") && child.text().length() >= PROSE_CHARS))
-                        .toList()
-                : List.of(article);
+        boolean structured =
+                children.stream().anyMatch(child -> bodies.contains(name(child)) && child.childrenSize() > 0);
+        boolean fields = inCollection
+                && article.ownText().isBlank()
+                && (!XmlRecords.attributeText(article).isEmpty()
+                        || children.stream().anyMatch(child -> XmlRecords.isBody(name(child))));
+        if (!structured && !fields) {
+            return List.of(article);
+        }
+        return children.stream()
+                .filter(child -> {
+                    String name = name(child);
+                    return bodies.contains(name)
+                            || LEADS.contains(name)
+                            || XmlRecords.TITLES.contains(name)
+                            || (structured
+                                    ? !name.equals("head") && child.text().length() >= XmlRecords.PROSE_CHARS
+                                    : XmlRecords.isBody(name)
+                                            || PARAGRAPHS.contains(name)
+                                            || (!ABOUT.contains(name) && XmlRecords.isProse(child.text())));
+                })
+                .toList();
     }
 
     private static final class Lines implements NodeFilter {

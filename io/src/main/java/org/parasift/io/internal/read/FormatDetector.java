@@ -32,6 +32,10 @@ final class FormatDetector {
             "(?is)<(head|body|title|meta|link|script|style|div|p|h[1-6]|article|section|main|header|table|ul|ol|span|a|b|strong"
                     + "|center|font|img|br)(\\s[^<>]*)?/?>.*");
 
+    /** An article whose first child could not be there in HTML. */
+    private static final Pattern XML_ARTICLE =
+            Pattern.compile("(?i)<article\\b[^<>]*+>\\s*+<(?:title|headline|body|text|content|id|url|date)[\\s>]");
+
     private static final Pattern XML = Pattern.compile(
             "(?s)<(!DOCTYPE\\s+[a-zA-Z_]|[a-zA-Z_][\\w.:-]*(\\s+[\\w.:-]+\\s*=\\s*(\"[^\"]*\"|'[^']*'))*\\s*>).*");
 
@@ -55,6 +59,8 @@ final class FormatDetector {
     /** So many lines may stand above the header of a table. */
     private static final int MOST_TITLES = 5;
 
+    private static final int LONGEST_NAME = 40;
+
     private FormatDetector() {}
 
     /** What a file is that begins so; {@link MalformedDataException} if it is not read or may be several things. */
@@ -72,10 +78,13 @@ final class FormatDetector {
         Optional<Format> named = Format.of(name).filter(format -> format != Format.XLSX && format != Format.PARQUET);
         String start = start(head);
         // Markdown may begin with an element of HTML.
-        boolean markdown = MARKDOWN.matcher(name).find();
-        Optional<Format> found = byContent(start, markdown);
+        Optional<Format> found = byContent(start, isMarkdown(name));
         if (found.isPresent()) {
-            return found.get();
+            // XML and HTML share names such as article and section.
+            boolean fragment = found.get() == Format.HTML
+                    && !PAGE.matcher(withoutComments(start)).matches();
+            boolean xml = named.equals(Optional.of(Format.XML));
+            return fragment && (xml || XML_ARTICLE.matcher(start).lookingAt()) ? Format.XML : found.get();
         }
         boolean markup = start.indexOf('<') >= 0 || start.indexOf('&') >= 0;
         Format likely = named.orElse(Format.TEXT);
@@ -84,6 +93,10 @@ final class FormatDetector {
         }
         boolean json = start.startsWith("{") || start.startsWith("[");
         return likely == Format.JSONL && !json ? knownTable(start, options).orElse(likely) : likely;
+    }
+
+    static boolean isMarkdown(String name) {
+        return MARKDOWN.matcher(name).find();
     }
 
     /** Returns whether these complete lines identify JSON or a table, so that a pipe need not deliver more. */
@@ -205,12 +218,17 @@ final class FormatDetector {
         for (String separator : SEPARATORS) {
             if (lines.size() == 2
                     && lines.get(0).contains(separator)
-                    && lines.get(1).contains(separator)) {
+                    && (lines.get(1).contains(separator) || lines.get(1).startsWith("\""))) {
                 List<String> columns = List.of(lines.get(0).split(Pattern.quote(separator), -1));
                 int values = lines.get(1).split(Pattern.quote(separator), -1).length;
-                boolean names = columns.stream()
-                        .allMatch(column -> COLUMN.matcher(column.strip()).matches());
-                if (names && values >= columns.size()) {
+                boolean names = columns.stream().allMatch(column -> COLUMN.matcher(column.strip())
+                                .matches())
+                        || (!isProse(columns)
+                                && columns.stream().map(FormatDetector::plain).anyMatch(TEXT_COLUMNS::contains)
+                                && columns.stream().allMatch(column -> column.length() <= LONGEST_NAME));
+                // A quoted text may continue on the next line.
+                boolean open = lines.get(1).chars().filter(c -> c == '"').count() % 2 == 1;
+                if (names && (values >= columns.size() || (open && !isProse(columns)))) {
                     headers.add(columns);
                 }
             }

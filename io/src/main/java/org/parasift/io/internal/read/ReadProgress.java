@@ -25,7 +25,7 @@ public final class ReadProgress {
 
     /** The bytes of one of the files as they are on disk, counted when they are read. */
     public InputStream counted(InputStream raw, String name) {
-        boolean mayBlock = watched && (name.equals(InputFiles.STANDARD_INPUT) || !new File(name).isFile());
+        boolean mayBlock = mayBlock(name);
         before += now.count();
         now = new CountedInput(new FilterInputStream(raw) {
             @Override
@@ -37,6 +37,11 @@ public final class ReadProgress {
             }
         });
         return now;
+    }
+
+    /** Returns whether an input is a pipe or device, and the caller has asked to hear when it is idle. */
+    public boolean mayBlock(String name) {
+        return watched && (name.equals(InputFiles.STANDARD_INPUT) || !new File(name).isFile());
     }
 
     /** Sets the action to run before a read that may block. */

@@ -1,6 +1,7 @@
 package org.parasift.io.internal.read;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ final class Records extends DocumentReader {
     private final Deque<String> heldSources = new ArrayDeque<>();
 
     private long heldBytes;
+    private long position;
     private String lastArticle = "";
 
     /** The records that a reader gives: JSON, or a table of this format. */
@@ -78,7 +80,7 @@ final class Records extends DocumentReader {
     private void hold(DataRecord record) {
         lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
         reader.row().ifPresent(row -> {
-            heldRows.computeIfAbsent(lastArticle, key -> new LinkedHashMap<>()).put(record.line(), row);
+            heldRows.computeIfAbsent(lastArticle, key -> new LinkedHashMap<>()).put(record.line(), row.at(position++));
             heldSources.add(row.source());
             heldBytes += row.size();
         });
@@ -91,26 +93,40 @@ final class Records extends DocumentReader {
         if (!record.wrong().isEmpty()) {
             return new Document.Failed(id, where + ": " + record.wrong(), record.source(), rows);
         }
-        Document.Origin origin =
-                new Document.Origin(name, "", format, false, "", record.json()).withRows(rows, List.of());
+        Document.Origin origin = new Document.Origin(
+                        name, "", format, false, encoding(rows, record.json()), record.json())
+                .withRows(rows, List.of());
         String text = record.text(Field.TEXT);
         if (options.emptyRows()
-                && !rows.isEmpty()
+                && (!rows.isEmpty() || record.json().isPresent())
                 && ParagraphSplitter.trim(text).isEmpty()) {
             return new Document.Text(id, ParagraphSplitter.split(id, text), origin);
         }
         if (options.wholeRecords() && !options.whole() && text.strip().lines().count() > 1) {
-            notices.add("several lines judged as one text, as the model was trained", where);
+            notices.add("several lines classified as one text, as in training", where);
         }
         Document document = Document.of(id, text, options.whole() || options.wholeRecords(), where, origin);
         return document instanceof Document.Failed failure
                 ? new Document.Failed(
-                        id, failure.reason(), record.json().map(Records::source).orElse(""), rows)
+                        id, failure.reason(), record.json().map(this::source).orElse(""), rows)
                 : document;
     }
 
-    private static String source(JsonObject json) {
-        return Base64.getEncoder().encodeToString(json.original().getBytes(StandardCharsets.UTF_8));
+    private String source(JsonObject json) {
+        return Base64.getEncoder().encodeToString(json.original().getBytes(charset()));
+    }
+
+    private Charset charset() {
+        return reader.charset().canEncode() ? reader.charset() : StandardCharsets.UTF_8;
+    }
+
+    /** Returns the charset in which a record is restored, or an empty string for UTF-8. */
+    private String encoding(List<TableRow> rows, Optional<JsonObject> json) {
+        boolean restorable =
+                json.isPresent() || (!rows.isEmpty() && !rows.get(0).source().isEmpty());
+        return restorable && !charset().equals(StandardCharsets.UTF_8)
+                ? charset().name()
+                : "";
     }
 
     private Document article(ArticleRows.Rows rows) {
@@ -119,7 +135,7 @@ final class Records extends DocumentReader {
         List<TableRow> table = new ArrayList<>();
         for (TableRow row : own.values()) {
             heldBytes -= row.size();
-            table.add(new TableRow(row.header(), row.cells(), row.literals(), heldSources.remove()));
+            table.add(row.withSource(heldSources.remove()));
         }
         Map<Long, Integer> indices = new HashMap<>();
         List<String> paragraphs = new ArrayList<>();
@@ -127,7 +143,9 @@ final class Records extends DocumentReader {
             for (DataRecord row : rows.records()) {
                 String text = ParagraphSplitter.trim(row.text(Field.TEXT));
                 if (text.isEmpty()) {
-                    notices.skip("a paragraph without text", "", where(row.line()));
+                    if (!options.emptyRows()) {
+                        notices.skip("a paragraph without text", "", where(row.line()));
+                    }
                 } else {
                     indices.put(row.line(), paragraphs.size());
                     paragraphs.add(text);
@@ -148,7 +166,11 @@ final class Records extends DocumentReader {
                 ? new Document.Failed(
                         id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
                 : new Document.Text(
-                        id, Article.of(id, paragraphs), origin(format).withRows(table, order));
+                        id,
+                        Article.of(id, paragraphs),
+                        new Document.Origin(
+                                        name, "", format, false, encoding(table, Optional.empty()), Optional.empty())
+                                .withRows(table, order));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package org.parasift.io.internal.write;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
@@ -61,14 +61,37 @@ public final class CleanedRecords {
         }
         StringBuilder out = new StringBuilder(begin(failure));
         for (TableRow row : failure.rows()) {
-            out.append(table.line(row, null, failure.id()));
+            out.append(table.inOrder(row, table.line(row, null, failure.id())));
         }
         return new Entry(
                 out.toString(), logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
     }
 
-    /** Returns the table header if this is the first record. A resumed run calls this for the records it skips. */
-    public String begin(Document document) {
+    /** Reserves table columns for the fields of a record that will be formatted later. */
+    public void expect(Document document) {
+        if (table != null) {
+            table.expect(document);
+        }
+    }
+
+    /** Skips a record that an interrupted run wrote. It is cleaned again only if some of its rows were still waiting. */
+    public void skip(Document document, Function<Document.Text, CleanedArticle> cleaner) {
+        if (table == null) {
+            return;
+        }
+        List<TableRow> rows = CleanedTable.rows(document);
+        if (document instanceof Document.Failed failure) {
+            of(failure);
+        } else if (document instanceof Document.Text text && table.wouldWait(rows)) {
+            of(text, cleaner.apply(text), "");
+        } else {
+            begin(document);
+            rows.forEach(row -> table.inOrder(row, ""));
+        }
+    }
+
+    /** Returns the table header if this is the first record. */
+    private String begin(Document document) {
         if (table == null) {
             return "";
         }
@@ -82,7 +105,9 @@ public final class CleanedRecords {
 
     /** Formats the end of the input: the header of a table without rows, and the text after the last record. */
     public Entry end(Optional<TableRow.Header> header, String trailing) {
-        String text = table != null && header.isPresent() ? table.begin(header.get(), false) : "";
+        String text = table == null
+                ? ""
+                : header.map(names -> table.begin(names, false)).orElse("") + table.flush();
         String log = text.isEmpty()
                 ? RemovedRecord.blank(trailing)
                 : new JsonWriter().put("before", trailing).put("written", text.length()) + "\n";
@@ -100,13 +125,19 @@ public final class CleanedRecords {
             String cell = paragraphs.isEmpty()
                     ? rest
                     : paragraphs.get(i) >= 0 && result.isRemoved(paragraphs.get(i)) ? "" : null;
-            out.append(into.line(rows.get(i), cell, where));
+            String line = into.line(rows.get(i), cell, where);
+            out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
         }
         if (!logged) {
             return new Entry(out.toString(), "");
         }
-        JsonWriter log =
-                RemovedRecord.spans(text, result.removed(), rest.length(), file).put("written", out.length());
+        JsonWriter log = RemovedRecord.spans(
+                        text,
+                        result.removed(),
+                        rest.length(),
+                        file,
+                        text.origin().encoding())
+                .put("written", out.length());
         byte[] source = RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));
         String cell = CleanedTable.quote(rest, into.separator());
@@ -119,7 +150,7 @@ public final class CleanedRecords {
                         (written.substring(0, start)
                                         + CleanedTable.quote(text.article().text(), into.separator())
                                         + written.substring(end))
-                                .getBytes(StandardCharsets.UTF_8));
+                                .getBytes(RemovedRecord.charset(text)));
         if (rebuilds) {
             log.putJson("cell", List.of(start, end).toString()).put("separator", String.valueOf(into.separator()));
         } else {

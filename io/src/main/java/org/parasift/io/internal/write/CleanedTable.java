@@ -2,9 +2,12 @@ package org.parasift.io.internal.write;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +18,20 @@ import org.parasift.train.io.TableRow;
 
 /** Formats records as the rows of one table, whose header comes from the first record. Not thread-safe. */
 final class CleanedTable {
+    private static final int MOST_COLUMNS = 10_000;
+
     private final boolean tabs;
     private TableRow.@Nullable Header header;
     private List<String> keys = List.of();
     private char separator = ',';
+
+    /** The columns of later records, if the input was scanned beforehand. */
+    private final Set<String> expected = new LinkedHashSet<>();
+
+    /** Lines that wait for an earlier row of another article, by position. */
+    private final NavigableMap<Long, String> waiting = new TreeMap<>();
+
+    private long next;
 
     CleanedTable(boolean tabs) {
         this.tabs = tabs;
@@ -39,15 +52,60 @@ final class CleanedTable {
                         Map.of("id", text.id(), "text", text.article().text())))));
     }
 
+    /** Reserves columns for the fields of a record that will be written later. */
+    void expect(Document document) {
+        for (TableRow row : rows(document).stream().limit(1).toList()) {
+            List<String> own = row.header().keys();
+            for (int i = 0; i < own.size() && expected.size() < MOST_COLUMNS; i++) {
+                if (i != row.header().text()) {
+                    expected.add(own.get(i));
+                }
+            }
+        }
+    }
+
+    /** Returns the lines that can be written now that this row is done, so that interleaved articles keep their order. */
+    String inOrder(TableRow row, String line) {
+        if (row.position() <= 0) {
+            String rest = flush();
+            next = row.position() + 1;
+            return rest + line;
+        }
+        waiting.put(row.position(), line);
+        StringBuilder ready = new StringBuilder();
+        while (!waiting.isEmpty() && waiting.firstKey() <= next) {
+            next = Math.max(next, waiting.firstKey() + 1);
+            ready.append(waiting.pollFirstEntry().getValue());
+        }
+        return ready.toString();
+    }
+
+    /** Returns all waiting lines. */
+    String flush() {
+        String rest = String.join("", waiting.values());
+        waiting.clear();
+        return rest;
+    }
+
+    /** Returns whether some of these rows, which come next, would have to wait. */
+    boolean wouldWait(List<TableRow> rows) {
+        long first = rows.isEmpty() ? -1 : rows.get(0).position();
+        return first >= 0
+                && ((first != 0 && first != next) || rows.get(rows.size() - 1).position() != first + rows.size() - 1);
+    }
+
     /** Returns the header line on the first call, and an empty string afterwards. */
     String begin(TableRow.Header first, boolean fromTsv) {
         if (header != null) {
             return "";
         }
-        header = first;
-        keys = first.keys();
+        List<String> names = new ArrayList<>(first.names());
+        first.keys().forEach(expected::remove);
+        names.addAll(expected);
+        header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
+        keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
-        return first.byteOrderMark() + join(first.names()) + first.lineEnd();
+        return first.byteOrderMark() + join(names) + first.lineEnd();
     }
 
     /** Formats a row, replacing its text unless {@code text} is null. */
@@ -96,7 +154,7 @@ final class CleanedTable {
                     "column "
                             + MalformedDataException.quote(
                                     values.keySet().iterator().next()),
-                    "only the columns of the first record; --to jsonl accepts any");
+                    "only the columns of the first record; read from a file instead of a pipe, or use --to jsonl");
         }
         return cells;
     }

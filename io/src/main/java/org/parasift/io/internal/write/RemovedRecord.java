@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
@@ -24,7 +25,7 @@ import org.parasift.train.io.TableRow;
  * {@code kept} and {@code original} count UTF-16 chars, a byte order mark among them; {@code start} and {@code end} are
  * offsets into the original. With JSONL as output there is {@code "to": "jsonl"}, and of a record that was JSONL before
  * {@code at} says where in its line the text stood and where the line's object ended: start, end, last brace, length.
- * {@code encoding} names the character set of a plain text that was not UTF-8.
+ * {@code encoding} names the charset of input that was not UTF-8.
  * {@code before}, {@code lineEnd} and {@code literal} are there where the usual ones would not be right. A record that
  * could not be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}.
  *
@@ -43,7 +44,10 @@ public final class RemovedRecord {
      * @param asJson whether it was written as a line of JSON
      */
     public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
-        JsonWriter line = spans(text, spans, kept, file);
+        boolean plain = text.origin().format() == Format.TEXT;
+        // Text output of a table or of JSON restores the texts only, in UTF-8.
+        JsonWriter line =
+                spans(text, spans, kept, file, asJson || plain ? text.origin().encoding() : "");
         if (asJson) {
             line.put("to", "jsonl");
             if (text.origin().byteOrderMark()) {
@@ -52,22 +56,23 @@ public final class RemovedRecord {
             text.origin()
                     .json()
                     .ifPresent(json -> putPlace(line, json, text.article().text()));
-            putUnless(
-                    "",
-                    line,
-                    "source",
-                    Base64.getEncoder().encodeToString(source(text.origin().rows())));
+        }
+        boolean nullText =
+                text.origin().json().filter(json -> json.text().isEmpty()).isPresent();
+        if (asJson || plain) {
+            byte[] source = nullText ? source(text) : source(text.origin().rows());
+            putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
         }
         return line + "\n";
     }
 
     /** Returns the fields that all output formats share. */
-    static JsonWriter spans(Document.Text text, List<RemovedSpan> spans, int kept, String file) {
+    static JsonWriter spans(Document.Text text, List<RemovedSpan> spans, int kept, String file, String encoding) {
         int mark = text.origin().byteOrderMark() ? 1 : 0;
         String content = text.article().text();
         JsonWriter line = new JsonWriter().put("id", text.id());
         putUnless("", line, "file", file);
-        putUnless("", line, "encoding", text.origin().encoding());
+        putUnless("", line, "encoding", encoding);
         List<JsonWriter> removed = new ArrayList<>();
         for (RemovedSpan span : spans) {
             Verdict verdict = span.verdict();
@@ -90,10 +95,12 @@ public final class RemovedRecord {
         String plain = (origin.byteOrderMark() ? "\uFEFF" : "") + text.article().text();
         return rows.length > 0
                 ? rows
-                : origin.json()
-                        .map(JsonObject::original)
-                        .orElse(plain)
-                        .getBytes(Charset.forName(origin.encoding().isEmpty() ? "UTF-8" : origin.encoding()));
+                : origin.json().map(JsonObject::original).orElse(plain).getBytes(charset(text));
+    }
+
+    static Charset charset(Document.Text text) {
+        return Charset.forName(
+                text.origin().encoding().isEmpty() ? "UTF-8" : text.origin().encoding());
     }
 
     private static byte[] source(List<TableRow> rows) {

@@ -26,6 +26,9 @@ public final class Restorer {
     private final Consumer<String> onLost;
     private long number;
 
+    /** The charset of the last record, which also applies to the blank lines after it. */
+    private String encoding = "UTF-8";
+
     /**
      * Creates a restorer.
      *
@@ -82,14 +85,14 @@ public final class Restorer {
                         ? line(kept)
                         : chars(kept, record.path(table ? "written" : "kept").asInt());
                 if (text == null) {
-                    throw mismatch("fewer lines than clean has left");
+                    throw mismatch("the cleaned file has too few lines");
                 }
                 if ((record.has("source") && (table || isJson(record))) || !isLost(record)) {
                     out.write("", original(record, text));
                 }
             }
             if (kept.read() >= 0) {
-                throw mismatch("text that no line accounts for");
+                throw mismatch("the cleaned file is too long");
             }
         } catch (MalformedDataException e) {
             throw mismatch(String.valueOf(e.getMessage()));
@@ -97,6 +100,9 @@ public final class Restorer {
     }
 
     private byte[] original(JsonNode record, String kept) {
+        if (record.has("spans")) {
+            encoding = record.path("encoding").asText("UTF-8");
+        }
         if (record.has("source")) {
             try {
                 return Base64.getDecoder().decode(record.path("source").asText());
@@ -105,17 +111,15 @@ public final class Restorer {
             }
         }
         if (!record.has("id")) {
-            return encoded(record, record.path("before").asText());
+            return encoded(record.path("before").asText());
         }
         if (record.has("cell")) {
-            return encoded(record, OriginalText.ofRow(record, kept));
+            return encoded(OriginalText.ofRow(record, kept));
         }
-        return encoded(record, isJson(record) ? OriginalText.ofLine(record, kept) : OriginalText.of(record, kept));
+        return encoded(isJson(record) ? OriginalText.ofLine(record, kept) : OriginalText.of(record, kept));
     }
 
-    /** The bytes that the original had. */
-    private byte[] encoded(JsonNode record, String original) {
-        String encoding = record.path("encoding").asText("UTF-8");
+    private byte[] encoded(String original) {
         try {
             return original.getBytes(Charset.forName(encoding));
         } catch (IllegalArgumentException e) {
@@ -174,7 +178,7 @@ public final class Restorer {
         for (int read = 0; read < chars.length; ) {
             int more = kept.read(chars, read, chars.length - read);
             if (more < 0) {
-                throw new MalformedDataException(0, "less text than clean has left");
+                throw new MalformedDataException(0, "the cleaned file is too short");
             }
             read += more;
         }

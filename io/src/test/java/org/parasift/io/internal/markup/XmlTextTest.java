@@ -2,14 +2,17 @@ package org.parasift.io.internal.markup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Paragraphs of XML files. A bar stands for a line end, two for an empty line between. */
 class XmlTextTest {
@@ -32,14 +35,63 @@ class XmlTextTest {
             })
     void anArticleGivesItsParagraphs(String xml, String text) {
         assertThat(XmlText.of("<?xml version='1.0'?>\n" + xml.replace('␊', '\n')))
-                .singleElement()
-                .isEqualTo(new XmlText.Article("", text.replace('|', '\n') + "\n"));
+                .extracting(XmlText.Article::id, XmlText.Article::text)
+                .containsExactly(tuple("", text.replace('|', '\n') + "\n"));
     }
 
     @Test
     void severalArticlesStayApart() {
         assertThat(XmlText.of("<news><article id='a1'><p>One</p></article><article><p>Two</p></article></news>"))
-                .containsExactly(new XmlText.Article("a1", "One\n"), new XmlText.Article("", "Two\n"));
+                .containsExactly(
+                        new XmlText.Article("a1", "One\n", Map.of("id", "a1")), new XmlText.Article("", "Two\n"));
+    }
+
+    @Test
+    void aRowKeepsItsFieldsOutOfTheText() {
+        String row =
+                "<row lang='en'><index>0</index><title>Talks</title><url>http://a.test/1</url><body>They met.</body></row>";
+        Map<String, String> fields = Map.of("lang", "en", "index", "0", "title", "Talks", "url", "http://a.test/1");
+        XmlText.Article expected = new XmlText.Article("", "Talks\n\nThey met.\n", fields);
+        assertThat(XmlText.of("<data>" + row + "</data>")).containsExactly(expected);
+        assertThat(XmlText.of("<data>" + row + row + "</data>")).containsExactly(expected, expected);
+    }
+
+    @Test
+    void aSingleAtomEntryKeepsItsIdAndAuthor() {
+        assertThat(
+                        XmlText.of(
+                                "<feed><entry><id>urn:1</id><author><name>Desk</name><email>d@a.test</email></author>"
+                                        + "<link href='http://a.test/1'/><category term='world'/><content>They met.</content></entry></feed>"))
+                .containsExactly(new XmlText.Article(
+                        "urn:1",
+                        "They met.\n",
+                        Map.of(
+                                "id",
+                                "urn:1",
+                                "author",
+                                "Desk",
+                                "author.email",
+                                "d@a.test",
+                                "link",
+                                "http://a.test/1",
+                                "category",
+                                "world")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<article><title>T</title><text>%</text><text>%</text></article>",
+                "<article><graf>%</graf><graf>%</graf></article>",
+                "<report><title>T</title><abschnitt><p>%</p></abschnitt><abschnitt><p>%</p></abschnitt></report>",
+                "<report><lead>%</lead><rest>%</rest></report>",
+                "<doc><body><speech>%</speech><speech>%</speech></body></doc>",
+                "<news><headline>T</headline><p>%</p><p>%</p></news>",
+                "<newsItem><description>%</description><nitf><body><p>%</p></body></nitf></newsItem>",
+            })
+    void thePartsOfOneArticleStayTogether(String layout) {
+        assertThat(XmlText.of(layout.replace("%", "The envoys of both countries met on Monday.")))
+                .hasSize(1);
     }
 
     /** A text may ask for any file of whoever reads it. */

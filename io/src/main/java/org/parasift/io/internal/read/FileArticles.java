@@ -1,0 +1,153 @@
+package org.parasift.io.internal.read;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.EmbeddedHtml;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.markup.XmlText;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.io.Notices;
+import org.parasift.train.io.TableRow;
+
+/** Reads a plain-text, XML or HTML file into memory and splits it into articles. A single page goes to {@link WholeFile}. */
+final class FileArticles extends DocumentReader {
+    private static final int SHARED_COLUMNS = 100;
+
+    private final InputStream in;
+    private final Format format;
+    private final Deque<Document> documents = new ArrayDeque<>();
+    private boolean done;
+
+    FileArticles(InputStream in, String name, Format format, ReadOptions options) {
+        super(in, name, options, new Notices());
+        this.in = in;
+        this.format = format;
+    }
+
+    @Override
+    public @Nullable Document next() throws IOException {
+        if (!done) {
+            done = true;
+            byte[] bytes = readAll(in, options);
+            switch (format) {
+                case XML -> readXml(bytes);
+                case HTML -> readHtml(bytes);
+                default -> readText(bytes);
+            }
+        }
+        return documents.poll();
+    }
+
+    private void readXml(byte[] bytes) {
+        List<XmlText.Article> articles = XmlText.of(markup(bytes, options.encoding()));
+        // Give all articles the same columns, so that they fit one table.
+        List<String> shared = articles.stream()
+                .flatMap(article -> article.fields().keySet().stream())
+                .distinct()
+                .limit(SHARED_COLUMNS)
+                .toList();
+        for (int i = 0; i < articles.size(); i++) {
+            XmlText.Article article = articles.get(i);
+            String id = article.id().isEmpty() ? id(i, articles.size()) : article.id();
+            Map<String, String> fields = new LinkedHashMap<>();
+            shared.forEach(field -> fields.put(field, ""));
+            fields.putAll(article.fields());
+            Map<String, String> columns = new LinkedHashMap<>(Map.of("id", id));
+            fields.forEach((field, value) -> {
+                if (!field.equals("id") || !(value.isEmpty() || value.equals(id))) {
+                    columns.put(field.equals("id") || field.equals("text") ? field + ".1" : field, value);
+                }
+            });
+            columns.put("text", article.text());
+            add(id, article.text(), origin(format).withRows(List.of(TableRow.of(columns)), List.of()));
+        }
+    }
+
+    private void readHtml(byte[] bytes) throws IOException {
+        // The markers are ASCII, so a single page need not be decoded twice.
+        if (options.whole()
+                || EmbeddedHtml.roots(new String(bytes, StandardCharsets.ISO_8859_1)
+                                        .replaceFirst("^\u00EF\u00BB\u00BF", ""))
+                                .size()
+                        == 1) {
+            try (WholeFile page = new WholeFile(new ByteArrayInputStream(bytes), name, format, options)) {
+                Optional.ofNullable(page.next()).ifPresent(documents::add);
+                notices.addAll(page.notices);
+                replaced += page.replaced();
+            }
+            return;
+        }
+        List<String> pages = EmbeddedHtml.roots(markup(bytes, options.encoding()));
+        for (int i = 0; i < pages.size(); i++) {
+            add(id(i, pages.size()), HtmlText.of(pages.get(i)), origin(format));
+        }
+    }
+
+    private void readText(byte[] bytes) {
+        String text = decode(bytes, InputFiles.shown(name));
+        String encoding = decoder.isUtf8() ? "" : encoding(bytes, text);
+        boolean verbatim = options.whole() || options.format().isPresent() || FormatDetector.isMarkdown(name);
+        List<String> pieces = options.whole() ? List.of(text) : PressExport.split(text);
+        for (int i = 0; i < pieces.size(); i++) {
+            String id = id(i, pieces.size());
+            String piece = pieces.get(i);
+            boolean mark = decoder.byteOrderMark() && i == 0;
+            Document.Origin origin = new Document.Origin(name, "", format, mark, encoding, Optional.empty());
+            String plain = verbatim ? piece : EmbeddedHtml.inText(piece);
+            if (!plain.equals(piece)) {
+                notices.add("HTML converted to text (--from text keeps it)", InputFiles.shown(name));
+                byte[] source = ((mark ? "\uFEFF" : "") + piece)
+                        .getBytes(encoding.isEmpty() ? StandardCharsets.UTF_8 : Charset.forName(encoding));
+                TableRow row = TableRow.of(new TreeMap<>(Map.of("id", id, "text", plain)));
+                origin = origin.withRows(
+                        List.of(row.withSource(new String(source, StandardCharsets.ISO_8859_1))), List.of());
+            }
+            add(id, plain, origin);
+            // Only the first piece has a byte order mark.
+            encoding =
+                    Map.of("UTF-16", "UTF-16BE", "x-UTF-16LE-BOM", "UTF-16LE").getOrDefault(encoding, encoding);
+        }
+    }
+
+    /** Returns the charset that reproduces the bytes of a text that is not UTF-8, or an empty string if none does. */
+    private String encoding(byte[] bytes, String text) {
+        return Stream.concat(
+                        options.encoding().stream(),
+                        Stream.of("windows-1252", "UTF-16LE", "UTF-16BE", "UTF-16", "x-UTF-16LE-BOM")
+                                .map(Charset::forName))
+                .filter(set -> set.canEncode() && Arrays.equals(text.getBytes(set), bytes))
+                .findFirst()
+                .map(Charset::name)
+                .orElse("");
+    }
+
+    private String id(int index, int count) {
+        return InputFiles.id(name) + (count == 1 ? "" : ":" + (index + 1));
+    }
+
+    private void add(String id, String text, Document.Origin origin) {
+        documents.add(
+                options.emptyRows()
+                                && format == Format.XML
+                                && text.isBlank()
+                                && origin.rows().get(0).cells().size() > 2
+                        ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
+                        : Document.of(id, text, options.whole(), InputFiles.shown(name), origin));
+    }
+}
