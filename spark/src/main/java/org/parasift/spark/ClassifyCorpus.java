@@ -121,7 +121,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         try {
             // Members of JSON objects may differ in letter case alone.
             spark.conf().set("spark.sql.caseSensitive", "true");
-            // Spark has no type for times as pandas writes them into Parquet, but takes them as numbers.
+            // NanoTimestamps converts these integers.
             spark.conf().set("spark.sql.legacy.parquet.nanosAsLong", "true");
             // The default, INT96, loses the time zone flag and overflows in other readers.
             spark.conf().set("spark.sql.parquet.outputTimestampType", "TIMESTAMP_MICROS");

@@ -95,6 +95,9 @@ final class CorpusRun {
             batches.add(() -> batch(from / many, from, batch, columns, tables));
         }
         TaskReport all = new TaskReport();
+        if (tables != null) {
+            all.notices.addAll(tables.notices());
+        }
         Batches.run(batches, many, context::defaultParallelism).forEach(all::add);
         verify(all.records);
         output.complete(command);

@@ -46,7 +46,7 @@ final class Members implements FlatMapFunction<Slice, String> {
                 Document document = documents.hasNext() ? documents.next() : null;
                 ahead = document == null ? null : RecordRows.members(document);
                 boolean last = document instanceof Document.Text text
-                        && !List.of(Format.JSONL, Format.XLSX)
+                        && !List.of(Format.JSONL, Format.XLSX, Format.XML)
                                 .contains(text.origin().format());
                 if (document == null || last) {
                     close(documents);

@@ -91,7 +91,9 @@ final class ParquetColumns {
         for (var column : all.fields()) {
             int at = names.indexOf(column.name());
             DataType type = at < 0 ? column.dataType() : own.apply(at).dataType();
-            read = read.add(column.name(), merged(column.dataType(), type).isPresent() ? column.dataType() : type);
+            read = at >= 0 && NanoTimestamps.isMarked(own.apply(at))
+                    ? read.add(own.apply(at))
+                    : read.add(column.name(), merged(column.dataType(), type).isPresent() ? column.dataType() : type);
         }
         return read;
     }

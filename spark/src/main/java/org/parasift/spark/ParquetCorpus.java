@@ -28,6 +28,7 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.Notices;
 
 /** Parquet files as one table, though their columns may differ and some may be damaged. Thread-safe. */
 final class ParquetCorpus {
@@ -46,6 +47,7 @@ final class ParquetCorpus {
     private final Map<String, String> damaged = new ConcurrentHashMap<>();
 
     private final StructType columns;
+    private final Notices notices = new Notices();
 
     /**
      * Reads the end of each file, which tells its columns.
@@ -76,7 +78,7 @@ final class ParquetCorpus {
                 ParquetColumns.Kind kind = kinds.compute(
                         footer.columns(),
                         (id, known) -> known == null
-                                ? new ParquetColumns.Kind(columns(footer.file()), footer.values(), footer.large())
+                                ? new ParquetColumns.Kind(columns(footer), footer.values(), footer.large())
                                 : known.with(footer));
                 own.put(files.get(i), kind.columns());
             } catch (Exception e) { // Scala does not declare what it throws
@@ -93,8 +95,19 @@ final class ParquetCorpus {
         this.columns = folders.with(ParquetColumns.of(List.copyOf(kinds.values())));
     }
 
-    private StructType columns(String file) {
-        return spark.read().parquet(SliceReader.pattern(file)).schema();
+    private StructType columns(ParquetFooter footer) {
+        footer.nanos()
+                .keySet()
+                .forEach(column -> notices.add(
+                        "column " + MalformedDataException.quote(column)
+                                + ": nanosecond timestamps are truncated to microseconds",
+                        footer.file()));
+        return NanoTimestamps.mark(
+                spark.read().parquet(SliceReader.pattern(footer.file())).schema(), footer.nanos());
+    }
+
+    Notices notices() {
+        return notices;
     }
 
     /** The columns of all files and folders. */
@@ -238,7 +251,10 @@ final class ParquetCorpus {
     }
 
     private Dataset<Row> readable(List<String> names, StructType types, boolean damaged) {
-        return spark.read().schema(types).option("ignoreCorruptFiles", damaged).parquet(names.toArray(String[]::new));
+        return spark.read()
+                .schema(NanoTimestamps.stored(types))
+                .option("ignoreCorruptFiles", damaged)
+                .parquet(names.toArray(String[]::new));
     }
 
     private Dataset<Row> located(Dataset<Row> rows, StructType types) {
@@ -246,7 +262,7 @@ final class ParquetCorpus {
         List<Column> selected = new ArrayList<>();
         for (StructField column : types.fields()) {
             String name = column.name();
-            Column value = functions.col("`" + name.replace("`", "``") + "`");
+            Column value = NanoTimestamps.convert(functions.col("`" + name.replace("`", "``") + "`"), column);
             boolean ofFolders =
                     folders.columns().contains(name) && column.dataType().equals(DataTypes.StringType);
             selected.add(

@@ -7,6 +7,7 @@ import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.apache.hadoop.conf.Configuration;
@@ -19,6 +20,8 @@ import org.apache.parquet.hadoop.metadata.ColumnChunkMetaData;
 import org.apache.parquet.hadoop.metadata.CompressionCodecName;
 import org.apache.parquet.hadoop.metadata.FileMetaData;
 import org.apache.parquet.hadoop.util.HadoopInputFile;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimeUnit;
+import org.apache.parquet.schema.LogicalTypeAnnotation.TimestampLogicalTypeAnnotation;
 import org.apache.parquet.schema.LogicalTypeAnnotation.UnknownLogicalTypeAnnotation;
 import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
@@ -30,10 +33,17 @@ import org.apache.parquet.schema.Type;
  * @param columns tells files apart whose columns differ in name, order or type
  * @param values how many values each column holds, without nulls
  * @param large the columns with whole numbers that no {@code double} may hold
+ * @param nanos the columns of nanosecond timestamps, and whether each is in UTC
  * @param wrong why the file cannot be read; empty if it can
  */
 @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
-record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSet<String> large, String wrong)
+record ParquetFooter(
+        String file,
+        String columns,
+        ArrayList<Long> values,
+        TreeSet<String> large,
+        TreeMap<String, Boolean> nanos,
+        String wrong)
         implements Serializable {
     /** All whole numbers up to here are a {@code double}, too. */
     private static final long LARGE = 1L << 53;
@@ -64,9 +74,17 @@ record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSe
                     }
                 }
             }
+            TreeMap<String, Boolean> nanos = new TreeMap<>();
+            for (Type field : schema.getFields()) {
+                if (field.getLogicalTypeAnnotation() instanceof TimestampLogicalTypeAnnotation time
+                        && time.getUnit() == TimeUnit.NANOS
+                        && !field.isRepetition(Type.Repetition.REPEATED)) {
+                    nanos.put(field.getName(), time.isAdjustedToUTC());
+                }
+            }
             String types = schema + about.getKeyValueMetaData().getOrDefault(TYPES_OF_SPARK, "");
             UUID columns = UUID.nameUUIDFromBytes(types.getBytes(StandardCharsets.UTF_8));
-            return new ParquetFooter(file, columns.toString(), values, large, "");
+            return new ParquetFooter(file, columns.toString(), values, large, nanos, "");
         }
     }
 
@@ -85,7 +103,7 @@ record ParquetFooter(String file, String columns, ArrayList<Long> values, TreeSe
     }
 
     private static ParquetFooter failed(String file, String reason) {
-        return new ParquetFooter(file, "", new ArrayList<>(), new TreeSet<>(), file + ": " + reason);
+        return new ParquetFooter(file, "", new ArrayList<>(), new TreeSet<>(), new TreeMap<>(), file + ": " + reason);
     }
 
     private static boolean isInstalled(CompressionCodecName codec, Configuration configuration) {

@@ -38,6 +38,12 @@ import scala.reflect.ClassTag;
 
 /** Conditions of real clusters, simulated on this machine. */
 class ClusterTest {
+    @Test
+    void manySmallFilesShareTasks(@TempDir Path empty) throws Exception {
+        assertThat(Local.spark("many:///2500", empty, "--to", "jsonl").err()).contains("2,500 records");
+        assertThat(empty.toFile().list((in, name) -> name.startsWith("part-"))).hasSize(3);
+    }
+
     @TempDir
     Path folder;
 

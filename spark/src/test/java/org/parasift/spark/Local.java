@@ -29,6 +29,7 @@ final class Local {
             .config("spark.sql.shuffle.partitions", "2")
             .config("spark.log.level", "ERROR")
             .config("spark.hadoop.fs.busy.impl", BusyStorage.class.getName())
+            .config("spark.hadoop.fs.many.impl", ManyFiles.class.getName())
             .getOrCreate();
 
     private Local() {}

@@ -96,22 +96,35 @@ class ParquetCorpusTest {
                                 + " bigint, as in other files)\"}");
     }
 
-    /** As pandas writes dates: Spark has no such type. */
+    /** This is how pandas writes dates. */
     @Test
-    void timesInNanosecondsComeOutAsNumbers() throws Exception {
-        MessageType columns = MessageTypeParser.parseMessageType(
-                "message row { required binary text (STRING); required int64 day (TIMESTAMP(NANOS,true)); }");
+    void nanosecondTimestampsStayTimestamps() throws Exception {
+        MessageType columns = MessageTypeParser.parseMessageType("message row { required binary text (STRING);"
+                + " required int64 day (TIMESTAMP(NANOS,true)); optional int64 local (TIMESTAMP(NANOS,false)); }");
         Path file = Files.createDirectory(folder.resolve("in")).resolve("1.parquet");
         try (ParquetWriter<Group> writer = ExampleParquetWriter.builder(new org.apache.hadoop.fs.Path(file.toUri()))
                 .withType(columns)
                 .build()) {
-            writer.write(new SimpleGroupFactory(columns)
-                    .newGroup()
-                    .append("text", "The talks go on.")
-                    .append("day", 1_766_534_400_000_000_001L));
+            SimpleGroupFactory rows = new SimpleGroupFactory(columns);
+            writer.write(rows.newGroup()
+                    .append("text", "One.")
+                    .append("day", 1_766_534_400_000_002_001L)
+                    .append("local", -1_000L));
+            writer.write(rows.newGroup().append("text", "Two.").append("day", 0L));
         }
-        assertThat(judged(folder.resolve("in"), "text", "day", "status"))
-                .containsExactly("{\"text\":\"The talks go on.\",\"day\":1766534400000000001,\"status\":\"ok\"}");
+        write("in/2.parquet", "('Three.', timestamp_micros(7)) as t(text, day)");
+        assertThat(judged(
+                        folder.resolve("in"),
+                        "unix_micros(day) as day",
+                        "typeof(local) as type",
+                        "string(local)",
+                        "status"))
+                .containsExactly(
+                        "{\"day\":0,\"type\":\"timestamp_ntz\",\"status\":\"ok\"}",
+                        "{\"day\":1766534400000002,\"type\":\"timestamp_ntz\",\"local\":\"1969-12-31 23:59:59.999999\",\"status\":\"ok\"}",
+                        "{\"day\":7,\"type\":\"timestamp_ntz\",\"status\":\"ok\"}");
+        assertThat(Local.spark(folder.resolve("in"), folder.resolve("again")).err())
+                .contains("column 'day': nanosecond timestamps are truncated");
     }
 
     @Test
