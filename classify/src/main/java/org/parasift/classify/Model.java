@@ -15,11 +15,11 @@ import org.parasift.features.Idf;
 import org.parasift.features.Knowledge;
 
 /**
- * All that is needed to classify: recipe, labels, weights or trees, calibration, policy; and where it comes from. Immutable
- * and thread-safe. Made by {@link #linear} or {@link #trees}, or read by {@link ModelFile}.
+ * Holds everything needed to classify: feature recipe, labels, weights or trees, calibration, thresholds and provenance.
+ * Immutable and thread-safe. Create one with {@link #linear} or {@link #trees}, or read one with {@link ModelFile}.
  */
 public final class Model {
-    /** Of a model with {@link Link#EITHER} the number of the score for articles on other subjects. */
+    /** The index of the topic score in a model with {@link Link#EITHER}. */
     static final int SUBJECT = 2;
 
     private final FeatureRecipe recipe;
@@ -28,10 +28,10 @@ public final class Model {
     private final Scorer scorer;
     private final Knowledge knowledge;
     private final Extras extras;
-    private final @Nullable TopicFilter topic;
+    private final Stages stages;
     private final Pipeline pipeline;
 
-    /** What can be set after the weights are known. */
+    /** Holds the parts that can be set after training. */
     record Extras(
             Calibration calibration,
             DecisionPolicy policy,
@@ -47,14 +47,27 @@ public final class Model {
             selfChecks = List.copyOf(selfChecks);
         }
 
-        /** The same for a model with other scores, which the golden texts would not have. */
+        /** Drops the self-checks, for a model whose scores have changed. */
         Extras withoutGolden() {
             return new Extras(calibration, policy, manifest, names, List.of());
         }
     }
 
+    /** Holds the optional stages that follow the scorer. */
+    record Stages(@Nullable TopicFilter topic, @Nullable FineTuning tuning) {
+        static final Stages NONE = new Stages(null, null);
+
+        Stages with(TopicFilter other) {
+            return new Stages(other, tuning);
+        }
+
+        Stages with(FineTuning other) {
+            return new Stages(topic, other);
+        }
+    }
+
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge, Extras extras) {
-        this(recipe, labels, link, scorer, knowledge, extras, null);
+        this(recipe, labels, link, scorer, knowledge, extras, Stages.NONE);
     }
 
     Model(
@@ -64,8 +77,9 @@ public final class Model {
             Scorer scorer,
             Knowledge knowledge,
             Extras extras,
-            @Nullable TopicFilter topic) {
-        this.topic = topic;
+            Stages stages) {
+        TopicFilter topic = stages.topic();
+        this.stages = stages;
         this.recipe = recipe;
         this.labels = List.copyOf(labels);
         this.link = link;
@@ -99,6 +113,9 @@ public final class Model {
         if (topic != null && (link != Link.EITHER || scorer.outputs() != SUBJECT || !(scorer instanceof TreeScorer))) {
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
         }
+        if (stages.tuning() != null && !canBeFineTuned()) {
+            throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
+        }
         FeatureExtractor extractor = recipe.compile(knowledge);
         if (scorer instanceof TreeScorer tree) {
             tree.requireColumns(extractor.columns());
@@ -110,7 +127,8 @@ public final class Model {
                 link,
                 extras.calibration(),
                 labels.size(),
-                topic);
+                topic,
+                stages.tuning());
     }
 
     private static @Nullable RecurringLines recurring(FeatureRecipe recipe, Link link, Knowledge knowledge) {
@@ -121,21 +139,35 @@ public final class Model {
     }
 
     /**
-     * A linear model. It gives the probabilities of {@code link} applied to {@code bias + sum of value * weight}; weights
-     * are kept in single precision.
+     * Creates a linear model. Its probabilities are {@code link} applied to {@code bias + sum of value * weight}. Weights are
+     * stored in single precision.
      *
-     * @param labels sorted, at least two
-     * @param bias for each label
-     * @param keys of the features, each once, in any order
-     * @param weights feature by feature, for each label
-     * @throws IllegalArgumentException if sizes do not fit, a key comes twice or a weight is not finite
+     * @param recipe the features to extract
+     * @param labels at least two labels, sorted
+     * @param link how scores become probabilities
+     * @param bias one intercept per label
+     * @param keys distinct feature keys, in any order
+     * @param weights for each feature, one weight per label
+     * @return the model
+     * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
      */
     public static Model linear(
             FeatureRecipe recipe, List<String> labels, Link link, double[] bias, long[] keys, double[] weights) {
         return linear(recipe, labels, link, bias, keys, weights, Knowledge.NONE);
     }
 
-    /** A linear model whose recipe wants idf. */
+    /**
+     * Creates a linear model whose recipe uses idf weighting.
+     *
+     * @param recipe the features to extract
+     * @param labels at least two labels, sorted
+     * @param link how scores become probabilities
+     * @param bias one intercept per label
+     * @param keys distinct feature keys, in any order
+     * @param weights for each feature, one weight per label
+     * @param idf the inverse document frequencies
+     * @return the model
+     */
     public static Model linear(
             FeatureRecipe recipe,
             List<String> labels,
@@ -147,7 +179,18 @@ public final class Model {
         return linear(recipe, labels, link, bias, keys, weights, Knowledge.NONE.with(idf));
     }
 
-    /** A linear model whose families want knowledge. */
+    /**
+     * Creates a linear model whose features use learned tables.
+     *
+     * @param recipe the features to extract
+     * @param labels at least two labels, sorted
+     * @param link how scores become probabilities
+     * @param bias one intercept per label
+     * @param keys distinct feature keys, in any order
+     * @param weights for each feature, one weight per label
+     * @param knowledge the tables that the recipe requires
+     * @return the model
+     */
     public static Model linear(
             FeatureRecipe recipe,
             List<String> labels,
@@ -167,11 +210,15 @@ public final class Model {
     }
 
     /**
-     * Boosted trees over the recipe's columns.
+     * Creates a model of boosted trees over the recipe's dense features.
      *
-     * @param labels sorted, at least two
-     * @param trees with an output for each label; or of two labels with one output, the log-odds of the second; or with
-     *     {@link Link#EITHER} two such or more
+     * @param recipe the features to extract
+     * @param labels at least two labels, sorted
+     * @param link how scores become probabilities
+     * @param trees one output per label; for two labels, alternatively one output (the log-odds of the second label), or with
+     *     {@link Link#EITHER} several such outputs
+     * @param knowledge the learned tables that the recipe requires
+     * @return the model
      */
     public static Model trees(FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
@@ -179,28 +226,34 @@ public final class Model {
                 recipe, labels, link, new TreeScorer(own, Optional.empty(), Optional.empty()), knowledge, Extras.NONE);
     }
 
-    /** What is extracted. */
+    /** {@return the features that the model extracts} */
     public FeatureRecipe recipe() {
         return recipe;
     }
 
-    /** The labels, sorted. */
+    /** {@return the labels, sorted} */
     public List<String> labels() {
         return labels;
     }
 
-    /** How scores become probabilities. */
+    /** {@return how scores become probabilities} */
     public Link link() {
         return link;
     }
 
     /**
-     * A smaller model: only the features with the greatest weights, in 8 bits each. Golden texts are dropped, since the
-     * scores change a little. A model of trees stays as it is.
+     * Keeps only the highest-weighted features, with 8-bit weights. In a fine-tuned model this applies to the fine-tuning
+     * weights. Trees are not affected.
      *
-     * @param mostFeatures how many features may stay
+     * @param mostFeatures the maximum number of features
+     * @return a copy without self-checks, or this model if it has no linear weights
      */
     public Model compact(int mostFeatures) {
+        if (stages.tuning() != null) {
+            FineTuning small = stages.tuning().compact(mostFeatures);
+            SortedMap<Long, String> names = WeightChanges.only(small.weights(), names());
+            return with(scorer, new Extras(calibration(), policy(), manifest(), names, List.of()), stages.with(small));
+        }
         if (!(scorer instanceof LinearWeights weights)) {
             return this;
         }
@@ -209,26 +262,31 @@ public final class Model {
         return new Model(recipe, labels, link, small, WeightChanges.only(small, knowledge), others);
     }
 
-    /** The number of features that have weights; 0 if the model is not linear. */
+    /** {@return the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0} */
     public int size() {
-        return scorer instanceof LinearWeights weights ? weights.rows() : 0;
+        return stages.tuning() != null
+                ? stages.tuning().weights().rows()
+                : scorer instanceof LinearWeights weights ? weights.rows() : 0;
     }
 
     /**
-     * The key of feature {@code row}.
+     * Returns the key of a weighted feature.
      *
-     * @throws IndexOutOfBoundsException if {@code row} is not below {@link #size}; so it is for every row of a model of trees,
-     *     whose columns have no weights (see {@link Trees#asked})
+     * @param row the feature's index, below {@link #size}
+     * @return its key
+     * @throws IndexOutOfBoundsException if there is no such row; see {@link Trees#asked} for the features of trees
      */
     public long key(int row) {
         return weights(row).key(row);
     }
 
     /**
-     * The weight of feature {@code row} in favour of a label. A model with two labels keeps only their difference: the
-     * weight of the second is it, that of the first is its opposite.
+     * Returns a feature's weight for a label. With two labels, the two weights differ only in sign.
      *
-     * @throws IndexOutOfBoundsException if there is no such label, or no such row, see {@link #key}
+     * @param row the feature's index, below {@link #size}
+     * @param label the label's index
+     * @return the weight
+     * @throws IndexOutOfBoundsException if there is no such row or label
      */
     public double weight(int row, int label) {
         LinearWeights weights = weights(row);
@@ -242,18 +300,40 @@ public final class Model {
 
     private LinearWeights weights(int row) {
         Objects.checkIndex(row, size());
-        return (LinearWeights) scorer;
+        return stages.tuning() != null ? stages.tuning().weights() : (LinearWeights) scorer;
     }
 
-    /** The trees, if the model is made of trees. */
+    /** {@return whether this is a tree model with two labels, which {@link #fineTuned} requires} */
+    public boolean canBeFineTuned() {
+        return scorer instanceof TreeScorer && (link == Link.EITHER || scorer.outputs() == 1);
+    }
+
+    /** {@return the correction applied to the trees' score, if the model is fine-tuned} */
+    public Optional<FineTuning> fineTuning() {
+        return Optional.ofNullable(stages.tuning());
+    }
+
+    /**
+     * Applies a correction to this model's score. If the model is already fine-tuned, both corrections are merged into one.
+     *
+     * @param tuning a correction fitted to this model's scores
+     * @return a copy without self-checks, because its probabilities differ
+     * @throws IllegalArgumentException if the model {@linkplain #canBeFineTuned cannot be fine-tuned}
+     */
+    public Model fineTuned(FineTuning tuning) {
+        FineTuning merged = fineTuning().map(first -> first.then(tuning)).orElse(tuning);
+        return with(scorer, extras.withoutGolden(), stages.with(merged));
+    }
+
+    /** {@return the trees, if this is a tree model} */
     public Optional<Trees> trees() {
         return scorer instanceof TreeScorer tree ? Optional.of(tree.trees()) : Optional.empty();
     }
 
     /**
-     * The same for articles on any subject: without the score by which a news model tells articles that are not
-     * geopolitics. A model without such a score is returned as it is; the
-     * manifest of another one says {@code subject = any}. Golden texts are dropped, since the scores change.
+     * Disables the topic filter, so that only boilerplate is removed. The copy's manifest has {@code subject = any}.
+     *
+     * @return a copy without self-checks, or this model if it has no topic filter
      */
     public Model anySubject() {
         if (!judgesSubject() || !(scorer instanceof TreeScorer tree)) {
@@ -262,9 +342,10 @@ public final class Model {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.put("subject", "any");
         Extras others = new Extras(calibration(), policy(), manifest, names(), List.of());
+        TopicFilter topic = stages.topic();
         return topic == null
                 ? with(withoutTopicTrees(tree), others)
-                : with(scorer, others, new TopicFilter(topic.model(), false));
+                : with(scorer, others, stages.with(new TopicFilter(topic.model(), false)));
     }
 
     private static TreeScorer withoutTopicTrees(TreeScorer tree) {
@@ -294,7 +375,7 @@ public final class Model {
         return with(
                 scorer instanceof TreeScorer tree ? withoutTopicTrees(tree) : scorer,
                 new Extras(calibration(), policy(), manifest, names(), List.of()),
-                new TopicFilter(model, true));
+                stages.with(new TopicFilter(model, true)));
     }
 
     /**
@@ -305,64 +386,77 @@ public final class Model {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or there is no topic model
      */
     public Model withSubjectThreshold(double probability) {
+        TopicFilter topic = stages.topic();
         if (topic == null) {
             throw new IllegalArgumentException("the model has no topic model");
         }
         return with(
                 scorer,
                 extras.withoutGolden(),
-                new TopicFilter(topic.model().withThreshold(probability), topic.enabled()));
+                stages.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
-    /** Whether it tells articles that are not about its subject, so that {@link #anySubject} is another model. */
+    /** {@return whether the model drops off-topic articles} */
     public boolean judgesSubject() {
         return link == Link.EITHER && pipeline.outputs() > SUBJECT && scorer instanceof TreeScorer;
     }
 
-    /** What the families have learned. */
+    /** {@return the learned tables that the features use} */
     public Knowledge knowledge() {
         return knowledge;
     }
 
-    /** What corrects the probabilities. */
+    /** {@return the calibration applied to probabilities} */
     public Calibration calibration() {
         return extras.calibration();
     }
 
-    /** What follows from a probability. */
+    /** {@return the review and drop thresholds} */
     public DecisionPolicy policy() {
         return extras.policy();
     }
 
-    /** Where the model comes from: data, settings, versions, scores. */
+    /** {@return the provenance: data, settings, versions and metrics} */
     public SortedMap<String, String> manifest() {
         return extras.manifest();
     }
 
-    /** Readable names of some keys. */
+    /** {@return readable names of the highest-weighted features, by key} */
     public SortedMap<Long, String> names() {
         return extras.names();
     }
 
-    /** The same with another calibration. */
+    /**
+     * Replaces the calibration.
+     *
+     * @param calibration the new calibration
+     * @return a copy
+     */
     public Model with(Calibration calibration) {
         return with(new Extras(calibration, policy(), manifest(), names(), selfChecks()));
     }
 
-    /** The same with other knowledge. Golden texts are dropped, since the scores change. */
+    /**
+     * Replaces the learned tables.
+     *
+     * @param other the new tables
+     * @return a copy without self-checks, because its probabilities differ
+     */
     public Model with(Knowledge other) {
-        return new Model(recipe, labels, link, scorer, other, extras.withoutGolden(), topic);
+        return new Model(recipe, labels, link, scorer, other, extras.withoutGolden(), stages);
     }
 
-    /** Which of its scores neighbouring paragraphs share, if one is. */
+    /** {@return the smoothing of one score across neighbouring paragraphs, if any} */
     public Optional<RunSmoothing> smoothing() {
         return scorer instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
     }
 
     /**
-     * The same with one of its scores smoothed. Texts that stand alone keep their probabilities.
+     * Smooths one score across neighbouring paragraphs. Single texts keep their probabilities.
      *
-     * @throws IllegalArgumentException if it is not a model of trees, or has no such score
+     * @param smoothing the score and step
+     * @return a copy
+     * @throws IllegalArgumentException if this is not a tree model, or it has no such score
      */
     public Model with(RunSmoothing smoothing) {
         if (!(scorer instanceof TreeScorer tree)) {
@@ -371,17 +465,17 @@ public final class Model {
         return with(new TreeScorer(tree.trees(), Optional.of(smoothing), tree.second()), extras);
     }
 
-    /** The trees that judge the paragraphs of a text a second time, by what surrounds them, if there are any. */
+    /** {@return the second-stage trees, which rescore each paragraph in its context, if any} */
     public Optional<Trees> secondTrees() {
         return scorer instanceof TreeScorer tree ? tree.second() : Optional.empty();
     }
 
     /**
-     * The same with trees that judge the paragraphs of a text a second time, by what surrounds them. Texts that stand alone
-     * keep their probabilities.
+     * Adds second-stage trees. Single texts keep their probabilities.
      *
-     * @param second trees over {@link #secondColumns} of one score, for site spam, or of two, for prose of other stories too
-     * @throws IllegalArgumentException if they do not fit, or it is not a news model of trees
+     * @param second trees over {@link #secondColumns} with a boilerplate score and optionally a score for unrelated text
+     * @return a copy
+     * @throws IllegalArgumentException if the trees do not match, or this is not a news model
      */
     public Model withSecondTrees(Trees second) {
         if (!(scorer instanceof TreeScorer tree) || link != Link.EITHER) {
@@ -390,27 +484,47 @@ public final class Model {
         return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second)), extras);
     }
 
-    /** The columns that {@link #withSecondTrees second trees} see: those of the recipe, and others on what surrounds a paragraph. */
+    /** {@return the inputs of second-stage trees: the recipe's dense features followed by context features} */
     public List<String> secondColumns() {
         return ContextScorer.names(pipeline.extractor().columns());
     }
 
-    /** The same with another policy. */
+    /**
+     * Replaces the thresholds.
+     *
+     * @param policy the new thresholds
+     * @return a copy
+     */
     public Model with(DecisionPolicy policy) {
         return with(new Extras(calibration(), policy, manifest(), names(), selfChecks()));
     }
 
-    /** The same with another manifest. */
+    /**
+     * Replaces the manifest.
+     *
+     * @param manifest the new entries
+     * @return a copy
+     */
     public Model withManifest(Map<String, String> manifest) {
         return with(new Extras(calibration(), policy(), new TreeMap<>(manifest), names(), selfChecks()));
     }
 
-    /** The same with readable names of some keys, those a person may want to see. */
+    /**
+     * Replaces the readable feature names.
+     *
+     * @param names names by feature key
+     * @return a copy
+     */
     public Model withNames(Map<Long, String> names) {
         return with(new Extras(calibration(), policy(), manifest(), new TreeMap<>(names), selfChecks()));
     }
 
-    /** The same with texts whose probabilities, as this model gives them now, are checked whenever it is loaded. */
+    /**
+     * Records the current probabilities of some texts as self-checks, which are verified whenever the model is loaded.
+     *
+     * @param texts the texts to store in the model
+     * @return a copy
+     */
     public Model withGolden(List<String> texts) {
         ParagraphPredictor predictor = new ParagraphPredictor(pipeline);
         List<SelfCheck> checks =
@@ -427,7 +541,7 @@ public final class Model {
     }
 
     Optional<TopicFilter> topicFilter() {
-        return Optional.ofNullable(topic);
+        return Optional.ofNullable(stages.topic());
     }
 
     Pipeline pipeline() {
@@ -439,10 +553,10 @@ public final class Model {
     }
 
     private Model with(Scorer other, Extras others) {
-        return with(other, others, topic);
+        return with(other, others, stages);
     }
 
-    private Model with(Scorer other, Extras others, @Nullable TopicFilter filter) {
-        return new Model(recipe, labels, link, other, knowledge, others, filter);
+    private Model with(Scorer other, Extras others, Stages later) {
+        return new Model(recipe, labels, link, other, knowledge, others, later);
     }
 }

@@ -15,25 +15,28 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The {@code .psm} format, described byte by byte in docs/reference/model-format.md: a head, sections with a tag and a length, and a
- * checksum over everything. No class names, no Java serialization; every size and value is checked before it is used, and
- * no more memory is used than a multiple of the file's size. The same model gives the same bytes.
+ * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
+ * The format uses no class names or Java serialization. Every size and value is validated before use, and memory use is
+ * proportional to the file size. The same model always gives the same bytes.
  */
 public final class ModelFile {
-    /** First bytes of every model; the last four show whether somebody took the file for text. */
+    /** The file signature. Its last four bytes detect text-mode conversion. */
     static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
     static final int VERSION = 3;
 
-    /** As many links in a row as systems follow. */
+    /** The longest chain of symbolic links that operating systems follow. */
     private static final int MOST_LINKS = 40;
 
     private ModelFile() {}
 
     /**
-     * Writes a model. An existing file is replaced in one step when all is written, so a reader finds the old model or the
-     * new one. A link stays: the file that it leads to is replaced.
+     * Writes a model, replacing an existing file atomically. A symbolic link is preserved and its target is replaced.
+     *
+     * @param model the model
+     * @param file the destination
+     * @throws IOException if writing fails
      */
     public static void write(Model model, Path file) throws IOException {
         Path target = file.toAbsolutePath();
@@ -66,15 +69,24 @@ public final class ModelFile {
         }
     }
 
-    /** Writes a model. */
+    /**
+     * Writes a model to a stream.
+     *
+     * @param model the model
+     * @param out the destination, which stays open
+     * @throws IOException if writing fails
+     */
     public static void write(Model model, OutputStream out) throws IOException {
         out.write(bytes(model));
     }
 
     /**
-     * Reads a model.
+     * Reads a model from a file.
      *
-     * @throws ModelFormatException if the file is not a model that this version can use
+     * @param file the model file
+     * @return the model
+     * @throws IOException if reading fails
+     * @throws ModelFormatException if the file is not a model that this version supports
      */
     public static Model read(Path file) throws IOException {
         if (Files.size(file) > Integer.MAX_VALUE - 64) {
@@ -88,20 +100,33 @@ public final class ModelFile {
     }
 
     /**
-     * Reads a model to the end of the stream.
+     * Reads a model from a stream.
      *
-     * @throws ModelFormatException if it is not a model that this version can use
+     * @param in the source, which is read to its end and stays open
+     * @return the model
+     * @throws IOException if reading fails
+     * @throws ModelFormatException if the data is not a model that this version supports
      */
     public static Model read(InputStream in) throws IOException {
         return parse(in.readAllBytes());
     }
 
     static byte[] bytes(Model model) {
+        return container(ModelSections.version(model), out -> ModelSections.write(model, out));
+    }
+
+    /** Writes the sections of a file. */
+    interface Sections {
+        void write(DataOutputStream out) throws IOException;
+    }
+
+    /** Wraps sections in the header and checksum. */
+    static byte[] container(int version, Sections sections) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (DataOutputStream out = new DataOutputStream(bytes)) {
             out.write(MAGIC);
-            out.writeInt(ModelSections.version(model));
-            ModelSections.write(model, out);
+            out.writeInt(version);
+            sections.write(out);
             CRC32C sum = new CRC32C();
             sum.update(bytes.toByteArray());
             out.writeInt((int) sum.getValue());
@@ -112,6 +137,11 @@ public final class ModelFile {
     }
 
     static Model parse(byte[] bytes) {
+        return ModelSections.read(open(bytes));
+    }
+
+    /** Verifies the header and checksum, and returns a reader positioned at the first section. */
+    static ModelReader open(byte[] bytes) {
         int differs = Arrays.mismatch(MAGIC, bytes);
         if (differs >= 0 && differs < MAGIC.length) {
             throw new ModelFormatException("not a Parasift model: "
@@ -136,6 +166,6 @@ public final class ModelFile {
             throw new ModelFormatException("damaged or truncated: checksum " + Integer.toHexString((int) sum.getValue())
                     + " of " + bytes.length + " bytes, " + Integer.toHexString(written) + " is written at their end");
         }
-        return ModelSections.read(in);
+        return in;
     }
 }

@@ -15,18 +15,20 @@ import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
-/** The sections of a model file: what is in each, written and read side by side. */
+/** Reads and writes the sections of a model file. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "CALI", "POLI", "MANI",
-        "NAME", "GOLD"
+        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "FINE", "CALI", "POLI",
+        "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        return model.topicFilter().isPresent() ? 3 : model.secondTrees().isPresent() ? 2 : 1;
+        return model.topicFilter().isPresent() || model.fineTuning().isPresent()
+                ? 3
+                : model.secondTrees().isPresent() ? 2 : 1;
     }
 
     static void write(Model model, DataOutputStream out) throws IOException {
@@ -54,19 +56,14 @@ final class ModelSections {
             optional("CTXT", out, tree.second().map(Trees::nodes), TreeSection::write);
         }
         optional("TOPC", out, model.topicFilter(), TopicFilter::write);
+        optional("FINE", out, model.fineTuning(), FineTuning::write);
         section("CALI", out, to -> CalibrationSection.write(model.calibration(), to));
         section("POLI", out, to -> {
             to.writeText(model.policy().dropLabel());
             to.writeDouble(model.policy().review());
             to.writeDouble(model.policy().drop());
         });
-        section("MANI", out, to -> {
-            to.writeInt(model.manifest().size());
-            for (Map.Entry<String, String> entry : model.manifest().entrySet()) {
-                to.writeText(entry.getKey());
-                to.writeText(entry.getValue());
-            }
-        });
+        section("MANI", out, to -> writeManifest(model.manifest(), to));
         section("NAME", out, to -> {
             to.writeInt(model.names().size());
             for (Map.Entry<Long, String> entry : model.names().entrySet()) {
@@ -86,7 +83,7 @@ final class ModelSections {
     }
 
     static Model read(ModelReader in) {
-        Map<String, ModelReader> sections = sections(in);
+        Map<String, ModelReader> sections = sections(in, List.of(TAGS));
         try {
             FeatureRecipe recipe = FeatureRecipe.parse(all(sections, "RECP", from -> from.readText("recipe")));
             List<String> labels = all(sections, "LABL", from -> from.readTexts("labels"));
@@ -130,7 +127,9 @@ final class ModelSections {
                     scorer,
                     knowledge,
                     extras,
-                    optional(sections, "TOPC", TopicFilter::read).orElse(null));
+                    new Model.Stages(
+                            optional(sections, "TOPC", TopicFilter::read).orElse(null),
+                            optional(sections, "FINE", FineTuning::read).orElse(null)));
             ParagraphPredictor predictor = new ParagraphPredictor(model.pipeline());
             model.selfChecks().forEach(check -> check.verify(predictor, labels));
             return model;
@@ -139,7 +138,8 @@ final class ModelSections {
         }
     }
 
-    private static Map<String, ModelReader> sections(ModelReader in) {
+    /** Splits a file into its sections, which must appear in the order of the given tags. */
+    static Map<String, ModelReader> sections(ModelReader in, List<String> tags) {
         Map<String, ModelReader> sections = new LinkedHashMap<>();
         int at = -1;
         while (in.hasMore()) {
@@ -148,7 +148,10 @@ final class ModelSections {
                 tag.append((char) in.readByte("section tag"));
             }
             String name = tag.toString();
-            int place = List.of(TAGS).indexOf(name);
+            int place = tags.indexOf(name);
+            if (place < 0 && name.equals("MRK1")) {
+                throw new ModelFormatException("this is a markup model (use --markup-model)");
+            }
             if (place <= at) {
                 throw new ModelFormatException("section '" + name + "' "
                         + (place < 0 ? "is unknown to this version" : "stands twice or out of order"));
@@ -159,7 +162,15 @@ final class ModelSections {
         return sections;
     }
 
-    private static SortedMap<String, String> readManifest(ModelReader from) {
+    static void writeManifest(SortedMap<String, String> manifest, ModelWriter to) throws IOException {
+        to.writeInt(manifest.size());
+        for (Map.Entry<String, String> entry : manifest.entrySet()) {
+            to.writeText(entry.getKey());
+            to.writeText(entry.getValue());
+        }
+    }
+
+    static SortedMap<String, String> readManifest(ModelReader from) {
         SortedMap<String, String> manifest = new TreeMap<>();
         int count = from.readCount(8, "manifest");
         for (int i = 0; i < count; i++) {
@@ -193,8 +204,8 @@ final class ModelSections {
         return sections.containsKey(tag) ? Optional.of(all(sections, tag, reader)) : Optional.empty();
     }
 
-    /** Reads a whole section, no byte less or more. */
-    private static <T> T all(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
+    /** Reads a section and verifies that no bytes remain. */
+    static <T> T all(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
         ModelReader from = sections.get(tag);
         if (from == null) {
             throw new ModelFormatException("section " + tag + " is missing");
@@ -204,11 +215,11 @@ final class ModelSections {
         return read;
     }
 
-    private interface Reader<T> {
+    interface Reader<T> {
         T read(ModelReader from);
     }
 
-    private interface Writer {
+    interface Writer {
         void write(ModelWriter to) throws IOException;
     }
 
@@ -223,7 +234,7 @@ final class ModelSections {
         }
     }
 
-    private static void section(String tag, DataOutputStream out, Writer writer) throws IOException {
+    static void section(String tag, DataOutputStream out, Writer writer) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ModelWriter to = new ModelWriter(bytes)) {
             writer.write(to);

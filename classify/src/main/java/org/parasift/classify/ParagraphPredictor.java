@@ -20,6 +20,9 @@ final class ParagraphPredictor {
     private final double[] scores;
     private final double[] probabilities;
     private int last;
+    /** The spam score of the last paragraph before fine-tuning. */
+    private double untuned;
+
     private long site = LineMemory.siteKey("");
     private Map<Integer, LineForm> forms = Map.of();
 
@@ -111,6 +114,9 @@ final class ParagraphPredictor {
                 scores[output] += form.evidence(output);
             }
         }
+        if (pipeline.tuning() != null) {
+            untuned = pipeline.tuning().apply(pipeline.extractor(), page, paragraph, scratch.vector(), scores);
+        }
         if (topic != null && scores.length > Model.SUBJECT) {
             scores[Model.SUBJECT] = topic.score();
         }
@@ -129,6 +135,11 @@ final class ParagraphPredictor {
             }
         }
         return best;
+    }
+
+    /** Returns the index of the last paragraph in {@link #page}. */
+    int paragraph() {
+        return last;
     }
 
     /** The probabilities of the last paragraph, label by label. */
@@ -176,6 +187,9 @@ final class ParagraphPredictor {
         LineForm form = LineForm.at(last, forms);
         if (form != null && form.evidence(output) != 0) {
             reasons.add(new Reason(form.feature(), 1, form.evidence(output)));
+        }
+        if (pipeline.tuning() != null && output < Model.SUBJECT) {
+            pipeline.tuning().explain(pipeline.extractor(), page, last, scratch.vector(), untuned, reasons);
         }
         return reasons;
     }

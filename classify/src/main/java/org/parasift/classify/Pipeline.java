@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureExtractor;
 
 /**
- * The steps from a paragraph to probabilities, in their order. Immutable and thread-safe; {@link ParagraphPredictor} runs
- * them.
+ * Lists the stages from a paragraph to its probabilities. Immutable and thread-safe; {@link ParagraphPredictor} runs them.
  *
- * @param recurring lines that speak for text of the site beside what the scorer knows; null if there are none
- * @param labels how many there are
+ * @param recurring lines known to recur on a site; null if there are none
+ * @param labels the number of labels
  * @param topic null if the model has no topic model
+ * @param tuning null if the model is not fine-tuned
  */
 record Pipeline(
         FeatureExtractor extractor,
@@ -18,7 +18,8 @@ record Pipeline(
         Link link,
         Calibration calibration,
         int labels,
-        @Nullable TopicFilter topic) {
+        @Nullable TopicFilter topic,
+        @Nullable FineTuning tuning) {
     /** Returns the number of scores: those of the scorer, then the topic score if the filter is enabled. */
     int outputs() {
         return scorer.outputs() + (topic != null && topic.enabled() ? 1 : 0);

@@ -1,0 +1,203 @@
+package org.parasift.classify;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.parasift.classify.internal.tree.TreeNodes;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.KeyTable;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+
+/**
+ * A linear correction of a model's spam score: {@code scale * score + bias + weights · features}. The features are those of
+ * the model's own recipe. The topic score is not affected. Immutable and thread-safe.
+ *
+ * @see Model#fineTuned
+ */
+public final class FineTuning {
+    /** Bounds each contribution, which must fit the fixed-point format that keeps explanations exact. */
+    private static final double LIMIT = 1000;
+
+    private final double scale;
+    private final double bias;
+    private final LinearWeights weights;
+    private final boolean dense;
+
+    private FineTuning(double scale, LinearWeights weights, boolean dense) {
+        if (!Double.isFinite(scale) || weights.outputs() != 1) {
+            throw new IllegalArgumentException("fine-tuning with scale " + scale + " and " + weights.outputs()
+                    + " outputs (expected a finite scale and 1 output)");
+        }
+        this.scale = scale;
+        this.bias = weights.biases()[0];
+        this.weights = weights;
+        this.dense = dense;
+    }
+
+    /**
+     * Creates a correction. Positive weights indicate the model's second label.
+     *
+     * @param scale the factor applied to the model's score
+     * @param bias the intercept
+     * @param keys distinct feature keys, in any order
+     * @param weights one weight per key
+     * @param dense whether the keys include flags of dense features; if false, only sparse features are extracted
+     * @return the correction
+     * @throws IllegalArgumentException if a number is not finite, a key is repeated or the arrays differ in length
+     */
+    public static FineTuning of(double scale, double bias, long[] keys, double[] weights, boolean dense) {
+        return new FineTuning(scale, LinearWeights.sorted(new double[] {bias}, keys, weights), dense);
+    }
+
+    /** Receives the inputs that a correction has at prediction time. */
+    @FunctionalInterface
+    public interface Inputs {
+        /**
+         * Receives the inputs of one paragraph.
+         *
+         * @param paragraph the paragraph's index
+         * @param score the model's uncalibrated spam score, without the topic score
+         * @param features the sparse features followed by the flags of the dense features; valid during this call
+         * @param sparse the number of sparse features
+         */
+        void accept(int paragraph, double score, FeatureVector features, int sparse);
+    }
+
+    /**
+     * Extracts training inputs from an article. Skips paragraphs in languages that the model does not support.
+     *
+     * @param classifier the classifier to correct
+     * @param article the article
+     * @param into receives each paragraph in order
+     */
+    public static void extract(ParagraphClassifier classifier, Article article, Inputs into) {
+        FeatureExtractor extractor = classifier.model().pipeline().extractor();
+        FeatureVector features = new FeatureVector();
+        Session session = classifier.session();
+        session.open(article);
+        for (int p = 0; p < article.paragraphs().size(); p++) {
+            session.classify(p);
+            if (session.basis() != Basis.UNKNOWN_LANGUAGE) {
+                ParagraphPredictor predictor = session.judge();
+                extractor.bags(predictor.page(), predictor.paragraph(), features);
+                int sparse = features.size();
+                extractor.extract(predictor.page(), predictor.paragraph(), features);
+                into.accept(p, spamScore(predictor.scores()), features, sparse);
+            }
+        }
+    }
+
+    /** {@return the factor applied to the model's score} */
+    public double scale() {
+        return scale;
+    }
+
+    /** {@return the intercept} */
+    public double bias() {
+        return bias;
+    }
+
+    LinearWeights weights() {
+        return weights;
+    }
+
+    /** Returns the single correction that equals this one followed by another. */
+    FineTuning then(FineTuning next) {
+        TreeMap<Long, Double> sums = new TreeMap<>();
+        for (int row = 0; row < weights.rows(); row++) {
+            sums.put(weights.key(row), next.scale * weights.weight(row, 0));
+        }
+        // Compact weights keep only the high bits of their keys, so the two sets must be matched at that precision.
+        int bits = Math.min(
+                weights.quantization().keyBits(), next.weights.quantization().keyBits());
+        long mask = KeyTable.high(bits);
+        for (int row = 0; row < next.weights.rows(); row++) {
+            sums.merge(next.weights.key(row) & mask, (double) next.weights.weight(row, 0), Double::sum);
+        }
+        FineTuning sum = of(
+                next.scale * scale,
+                next.scale * bias() + next.bias(),
+                sums.keySet().stream().mapToLong(Long::longValue).toArray(),
+                sums.values().stream().mapToDouble(Double::doubleValue).toArray(),
+                dense || next.dense);
+        return bits < Long.SIZE ? sum.compact(Integer.MAX_VALUE) : sum;
+    }
+
+    FineTuning compact(int mostFeatures) {
+        return new FineTuning(scale, WeightChanges.compact(weights, mostFeatures), dense);
+    }
+
+    /** Corrects the spam scores in place, all by the same amount, and returns the greatest one before the correction. */
+    double apply(FeatureExtractor extractor, Page page, int paragraph, FeatureVector features, double[] scores) {
+        if (dense) {
+            extractor.extract(page, paragraph, features);
+        } else {
+            extractor.bags(page, paragraph, features);
+        }
+        features.find(weights.table());
+        double before = spamScore(scores);
+        add(baseChange(before), scores);
+        for (int i = 0; i < features.size(); i++) {
+            add(contribution(features, i), scores);
+        }
+        return before;
+    }
+
+    private static void add(double term, double[] scores) {
+        scores[0] += term;
+        if (scores.length > 1) {
+            scores[1] += term;
+        }
+    }
+
+    /** Appends the terms of the last {@link #apply} call, given its features and result. */
+    void explain(
+            FeatureExtractor extractor,
+            Page page,
+            int paragraph,
+            FeatureVector features,
+            double before,
+            List<Reason> into) {
+        FeatureNames names = new FeatureNames();
+        extractor.extract(page, paragraph, names);
+        into.add(new Reason("fine-tuning", 1, baseChange(before)));
+        for (int i = 0; i < features.size(); i++) {
+            double contribution = contribution(features, i);
+            if (contribution != 0) {
+                into.add(new Reason(names.name(features.key(i)), features.value(i), contribution));
+            }
+        }
+    }
+
+    private double baseChange(double score) {
+        return fixedPoint((scale - 1) * score + bias);
+    }
+
+    private double contribution(FeatureVector features, int i) {
+        return fixedPoint((double) features.value(i) * weights.weight(features.row(i) - 1, 0));
+    }
+
+    private static double fixedPoint(double value) {
+        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
+    }
+
+    private static double spamScore(double[] scores) {
+        return scores.length == 1 ? scores[0] : Math.max(scores[0], scores[1]);
+    }
+
+    void write(ModelWriter to) throws IOException {
+        to.writeDouble(scale);
+        to.writeByte(dense ? 1 : 0);
+        WeightSections.writeWeights(weights, Optional.empty(), true, to);
+    }
+
+    static FineTuning read(ModelReader from) {
+        double scale = from.readDouble("fine-tuning scale");
+        boolean dense = from.readChoice(2, "fine-tuning features") == 1;
+        return new FineTuning(scale, WeightSections.readWeights(from, Optional.empty()), dense);
+    }
+}
