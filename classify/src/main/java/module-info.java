@@ -1,4 +1,4 @@
-/** Turns features into labels, probabilities, decisions and reasons. Needs nothing but features and core. */
+/** Classifies paragraphs and removes boilerplate. Has no third-party dependencies. */
 module org.parasift.classify {
     requires transitive org.parasift.features;
     requires static org.jspecify;

@@ -3,26 +3,31 @@ package org.parasift.classify;
 import java.util.List;
 
 /**
- * Corrects probabilities after the link function, so that of the paragraphs with probability 0.8 about 80 % have that
+ * Calibrates probabilities after the link function, so that about 80% of the paragraphs with probability 0.8 have that
  * label. Immutable and thread-safe.
  */
 public sealed interface Calibration {
-    /** Leaves them as they are. */
+    /** Leaves probabilities unchanged. */
     Curve NONE = new None();
 
     /**
-     * Corrects the probabilities of all labels in their place; they still sum to 1.
+     * Calibrates the probabilities of all labels in place. They still sum to 1.
      *
-     * @param probabilities in [0,1], summing to 1, as many as the calibration has labels
+     * @param probabilities one value per label, each between 0 and 1, summing to 1
      */
     void apply(double[] probabilities);
 
-    /** How many labels it is for; 0 if for any number. */
+    /** {@return the number of labels this calibration requires, or 0 if it accepts any number} */
     int labels();
 
-    /** One curve for a probability; for two labels, that of the second. */
+    /** Calibrates a single probability. With two labels, it applies to the second. */
     sealed interface Curve extends Calibration {
-        /** The corrected probability; in [0,1], and never falling where {@code probability} rises. */
+        /**
+         * Calibrates a probability. The function is non-decreasing.
+         *
+         * @param probability a value between 0 and 1
+         * @return the calibrated value, between 0 and 1
+         */
         double apply(double probability);
 
         @Override
@@ -37,7 +42,7 @@ public sealed interface Calibration {
         }
     }
 
-    /** No correction. */
+    /** Applies no calibration. */
     record None() implements Curve {
         @Override
         public double apply(double probability) {
@@ -55,8 +60,19 @@ public sealed interface Calibration {
         }
     }
 
-    /** Platt: {@code logistic(slope * logit(p) + intercept)} with a positive slope. */
+    /**
+     * Applies Platt scaling: {@code logistic(slope * logit(p) + intercept)}.
+     *
+     * @param slope a positive, finite factor
+     * @param intercept a finite offset
+     */
     record Platt(double slope, double intercept) implements Curve {
+        /**
+         * Creates the curve.
+         *
+         * @param slope a positive, finite factor
+         * @param intercept a finite offset
+         */
         public Platt {
             if (!(slope > 0 && slope < Double.POSITIVE_INFINITY) || !Double.isFinite(intercept)) {
                 throw new IllegalArgumentException("slope " + slope + ", intercept " + intercept);
@@ -71,12 +87,18 @@ public sealed interface Calibration {
     }
 
     /**
-     * Isotonic: straight lines between points, level before the first and after the last.
+     * Applies isotonic regression: linear between the points, and constant outside them.
      *
-     * @param from probabilities before, strictly ascending, at least one
-     * @param to probabilities after, ascending
+     * @param from the uncalibrated probabilities, strictly ascending, at least one
+     * @param to the calibrated probabilities, ascending
      */
     record Isotonic(List<Double> from, List<Double> to) implements Curve {
+        /**
+         * Creates the curve.
+         *
+         * @param from the uncalibrated probabilities
+         * @param to the calibrated probabilities
+         */
         public Isotonic {
             from = List.copyOf(from);
             to = List.copyOf(to);
@@ -116,12 +138,17 @@ public sealed interface Calibration {
     }
 
     /**
-     * A curve for each label, then shares of their sum: one label against the rest, after Zadrozny and Elkan, Transforming
-     * classifier scores into accurate multiclass probability estimates (2002). The most probable label may become another.
+     * Calibrates each label against the rest and normalizes the results, which may change the most probable label. See
+     * Zadrozny and Elkan, "Transforming classifier scores into accurate multiclass probability estimates" (2002).
      *
-     * @param curves in the order of the labels, at least three
+     * @param curves one curve per label, at least three
      */
     record PerLabel(List<Curve> curves) implements Calibration {
+        /**
+         * Creates the calibration.
+         *
+         * @param curves one curve per label
+         */
         public PerLabel {
             curves = List.copyOf(curves);
             if (curves.size() < 3) {

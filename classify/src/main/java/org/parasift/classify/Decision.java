@@ -1,11 +1,11 @@
 package org.parasift.classify;
 
-/** What to do with a paragraph. */
+/** Lists the actions that cleaning can take on a paragraph. */
 public enum Decision {
-    /** It belongs to the story. */
+    /** Keeps the paragraph. */
     KEEP,
-    /** A person should look. */
+    /** Keeps the paragraph and marks it for manual review. */
     REVIEW,
-    /** It does not belong to the story. */
+    /** Removes the paragraph. */
     DROP
 }

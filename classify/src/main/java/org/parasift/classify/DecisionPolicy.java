@@ -3,17 +3,24 @@ package org.parasift.classify;
 import java.util.Objects;
 
 /**
- * What follows from a probability: kept below {@code review}, dropped from {@code drop} on, reviewed in between. Of a
- * model that has no label {@code dropLabel} everything is kept.
+ * Converts a probability to a decision. A model without the label {@code dropLabel} keeps everything.
  *
- * @param dropLabel the label of what is to be dropped
- * @param review the least probability of {@code dropLabel} at which a paragraph is not simply kept
- * @param drop the least probability at which it is dropped, not below {@code review}
+ * @param dropLabel the label of paragraphs to remove
+ * @param review the probability of {@code dropLabel} at or above which a paragraph is marked for review
+ * @param drop the probability at or above which it is dropped
  */
 public record DecisionPolicy(String dropLabel, double review, double drop) {
-    /** Drops what is spam with a probability of at least one half; reviews nothing. */
+    /** Drops paragraphs with a spam probability of 0.5 or more, and marks none for review. */
     public static final DecisionPolicy STANDARD = new DecisionPolicy("spam", 0.5, 0.5);
 
+    /**
+     * Creates a policy.
+     *
+     * @param dropLabel the label of paragraphs to remove
+     * @param review the review threshold
+     * @param drop the drop threshold
+     * @throws IllegalArgumentException unless {@code 0 <= review <= drop <= 1}
+     */
     public DecisionPolicy {
         Objects.requireNonNull(dropLabel, "dropLabel");
         if (!(review >= 0 && review <= drop && drop <= 1)) {
@@ -22,7 +29,12 @@ public record DecisionPolicy(String dropLabel, double review, double drop) {
         }
     }
 
-    /** The decision at a probability of {@code dropLabel}. */
+    /**
+     * Applies the thresholds.
+     *
+     * @param probability the probability of {@code dropLabel}
+     * @return the decision
+     */
     public Decision decide(double probability) {
         return probability < review ? Decision.KEEP : probability < drop ? Decision.REVIEW : Decision.DROP;
     }

@@ -4,22 +4,35 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Why a paragraph got its verdict. The score is that of the link function: of a model with two labels the log-odds of
- * {@code label} against the other, of one with more labels the score of {@code label}. Added up in their order the
- * reasons give exactly the score; the first is the model's bias.
+ * Explains a prediction as a sum of contributions. With two labels, the score is the log-odds of {@code label}; with
+ * more, it is the score of {@code label} before the link function.
  *
- * @param verdict what is explained
- * @param label the label that the score speaks for
- * @param output which of the model's scores it is, counted from 0; of {@link Link#EITHER} the greatest, which decides
- * @param score before link function and calibration
- * @param reasons in the order in which they are added up
+ * @param verdict the prediction
+ * @param label the label that positive contributions support
+ * @param output the zero-based index of the explained score; with {@link Link#EITHER}, the highest score
+ * @param score the score before the link function and calibration
+ * @param reasons the contributions, starting with the bias; summed in this order, they equal the score
  */
 public record Explanation(Verdict verdict, String label, int output, double score, List<Reason> reasons) {
+    /**
+     * Creates an explanation with a copy of the reasons.
+     *
+     * @param verdict the prediction
+     * @param label the label that positive contributions support
+     * @param output the index of the explained score
+     * @param score the score
+     * @param reasons the contributions
+     */
     public Explanation {
         reasons = List.copyOf(reasons);
     }
 
-    /** The reasons that contribute most in either direction. */
+    /**
+     * Selects the contributions with the largest absolute values.
+     *
+     * @param count the maximum number to return
+     * @return the contributions, largest first
+     */
     public List<Reason> strongest(int count) {
         return reasons.stream()
                 .sorted(Comparator.comparingDouble((Reason reason) -> -Math.abs(reason.contribution()))

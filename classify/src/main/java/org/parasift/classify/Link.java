@@ -2,20 +2,24 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 
-/** How the scores of the labels become probabilities. The order is part of the model format. */
+/** Converts scores to probabilities. The order of the constants is part of the model format. */
 public enum Link {
-    /** Shares of the exponentials: logistic regression, naive Bayes. */
+    /** Applies the softmax function, as in logistic regression and naive Bayes. */
     SOFTMAX,
-    /** The logistic function of each score, then shares of their sum: LibLinear's one-against-the-rest. */
+    /** Applies the logistic function to each score and normalizes the results, as in LibLinear. */
     ONE_VS_REST,
     /**
-     * Two scores or more, each of which speaks for the second of two labels: the logistic function of the greatest. The
-     * built-in model has three tree ensembles, in this order: for text of the site around the story, for prose of other
-     * stories, and for articles on other subjects ({@link Model#anySubject}).
+     * Applies the logistic function to the highest of several scores, each of which supports the second of two labels.
+     * The built-in model scores boilerplate, text from unrelated articles and {@linkplain Model#anySubject off-topic
+     * articles}, in this order.
      */
     EITHER;
 
-    /** Replaces scores by probabilities, which are in [0,1] and sum to 1; of {@link #EITHER} the first two. */
+    /**
+     * Replaces scores with probabilities that sum to 1. {@link #EITHER} writes them to the first two elements.
+     *
+     * @param scores the scores, overwritten in place
+     */
     public void apply(double[] scores) {
         double greatest = scores[0];
         for (double score : scores) {
@@ -32,7 +36,7 @@ public enum Link {
         toShares(scores);
     }
 
-    /** Replaces numbers by their shares of the sum; equal ones if that is 0. */
+    /** Divides numbers by their sum, or makes them uniform if the sum is 0. */
     static void toShares(double[] numbers) {
         double sum = 0;
         for (double number : numbers) {

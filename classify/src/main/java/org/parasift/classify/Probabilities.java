@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A probability for each label of a model, as {@code ParagraphPredictor} has computed them; they sum to 1. Immutable. */
+/** Holds one probability per label of a model. The values sum to 1. Immutable. */
 public final class Probabilities {
     private final List<String> labels;
     private final double[] values;
@@ -14,23 +14,33 @@ public final class Probabilities {
         this.values = values.clone();
     }
 
-    /** The labels, sorted. */
+    /** {@return the labels, sorted} */
     public List<String> labels() {
         return labels;
     }
 
-    /** The probability of label {@code i}. */
+    /**
+     * Returns a probability by index.
+     *
+     * @param i the label's index in {@link #labels()}
+     * @return its probability
+     */
     public double get(int i) {
         return values[i];
     }
 
-    /** The probability of a label; 0 of one that the model does not have. */
+    /**
+     * Returns a probability by label.
+     *
+     * @param label the label
+     * @return its probability, or 0 if the model has no such label
+     */
     public double of(String label) {
         int i = labels.indexOf(label);
         return i < 0 ? 0 : values[i];
     }
 
-    /** A copy, in the order of the labels. */
+    /** {@return a copy of the probabilities, in label order} */
     public double[] toArray() {
         return values.clone();
     }

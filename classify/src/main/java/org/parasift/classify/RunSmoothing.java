@@ -3,19 +3,26 @@ package org.parasift.classify;
 import org.parasift.classify.internal.tree.TreeNodes;
 
 /**
- * Raises one score of a paragraph if its neighbours score high too: prose of another story often has several paragraphs,
- * each of which alone would stay below the threshold. Of every run of at most {@value #LONGEST} neighbouring paragraphs that
- * holds the paragraph, the least score is taken, and {@code step} added for each paragraph but one; the greatest of these
- * replaces the score if it is higher.
+ * Raises a paragraph's score if its neighbours also score highly. Text from an unrelated article often spans several
+ * paragraphs, none of which would reach the threshold alone.
  *
- * @param output the number of the score
- * @param step what each further paragraph of a run adds to a score, 0 to 1024; rounded as the trees' values are, so that
- *     reasons add up exactly
+ * <p>Each run of up to four consecutive paragraphs scores its minimum plus {@code step} per additional paragraph. A
+ * paragraph receives the highest score of any run that contains it.
+ *
+ * @param output the index of the score to smooth
+ * @param step the bonus per additional paragraph, from 0 to 1024; rounded like tree values so that contributions sum
+ *     exactly
  */
 public record RunSmoothing(int output, double step) {
     /** Paragraphs of the longest run. */
     private static final int LONGEST = 4;
 
+    /**
+     * Creates the smoothing.
+     *
+     * @param output the index of the score to smooth
+     * @param step the bonus per additional paragraph
+     */
     public RunSmoothing {
         if (output < 0 || !(step >= 0)) {
             throw new IllegalArgumentException("score " + output + ", step " + step + " (expected 0 or more)");

@@ -7,8 +7,7 @@ import org.parasift.features.KeyTable;
 import org.parasift.features.TextScorer;
 
 /**
- * Linear scores of a paragraph's words, several over one table of keys: columns for trees to build on. Immutable and
- * thread-safe.
+ * Computes several linear scores of a paragraph's words, which trees use as dense features. Immutable and thread-safe.
  */
 public final class TextScores implements TextScorer {
     private final List<String> names;
@@ -23,28 +22,37 @@ public final class TextScores implements TextScorer {
     }
 
     /**
-     * Scores {@code bias + sum of value * weight}; weights are kept in single precision.
+     * Creates scores of the form {@code bias + sum of value * weight}. Weights are stored in single precision.
      *
-     * @param names what the scores are called
-     * @param bias for each score
-     * @param keys of the features, each once, in any order
-     * @param weights feature by feature, for each score
+     * @param names the names of the scores
+     * @param bias one bias per score
+     * @param keys distinct feature keys, in any order
+     * @param weights one row per key, with one weight per score
+     * @return the scores
      */
     public static TextScores of(List<String> names, double[] bias, long[] keys, double[] weights) {
         return new TextScores(names, LinearWeights.sorted(bias, keys, weights));
     }
 
-    /** Smaller scores: at most so many features, those with the greatest weights, in 8 bits each. */
+    /**
+     * Keeps the highest-weighted features and quantizes their weights to 8 bits.
+     *
+     * @param mostFeatures the maximum number of features
+     * @return the smaller scores
+     */
     public TextScores compact(int mostFeatures) {
         return new TextScores(names, WeightChanges.compact(weights, mostFeatures));
     }
 
     /**
-     * Adds to one score: {@code bias} to its bias, {@code weights} to the weights of the keys. Scores that were made
-     * {@linkplain #compact compact} stay so: sums are rounded to 8 bits, up to the greatest weight there was.
+     * Adds a bias and weights to one score. {@linkplain #compact Compact} scores stay compact: sums are rounded to 8
+     * bits and clipped to the previous maximum weight.
      *
-     * @param score its place among the names
-     * @param keys of features, in any order, those without weight until now among them
+     * @param score the index of the score
+     * @param bias the amount to add to its bias
+     * @param keys feature keys in any order, which may include new features
+     * @param weights the amount to add for each key
+     * @return the updated scores
      */
     public TextScores plus(int score, double bias, long[] keys, double[] weights) {
         return new TextScores(names, WeightChanges.plus(this.weights, score, bias, keys, weights));

@@ -9,12 +9,12 @@ import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.classify.internal.tree.TreeNodes;
 
 /**
- * Boosted trees over named columns, scored as XGBoost scores them: a number below the threshold goes one way, any other
- * the other way, a missing one (NaN) the way that was learned for it. Each tree adds the value of its leaf to the score
- * of one output. Immutable and thread-safe; made with {@link #builder}.
+ * Evaluates gradient-boosted trees over named columns, as XGBoost does. Each tree adds a leaf value to one output;
+ * missing values (NaN) follow a learned default branch. Immutable and thread-safe. Create instances with {@link
+ * #builder}.
  *
- * <p>Values are rounded to multiples of 2<sup>-40</sup> when the trees are built. Sums of such numbers are exact in double
- * precision in whatever order they are added, so the contributions of the columns add up to the score exactly.
+ * <p>Values are rounded to multiples of 2<sup>-40</sup>. Their sums are exact in any order, so feature contributions
+ * add up to the score exactly.
  */
 public final class Trees {
     private final TreeNodes nodes;
@@ -27,19 +27,19 @@ public final class Trees {
         this.sliced = BitSlicedTrees.of(nodes);
     }
 
-    /** A node of a tree while it is built. */
+    /** Describes a tree node for the {@link Builder}. */
     public sealed interface Node {
-        /** The weight of the training rows that came here; XGBoost's cover. */
+        /** {@return the total weight of the training rows that reached this node} */
         double cover();
 
         /**
          * Compares a column with a threshold.
          *
-         * @param column its number
-         * @param threshold compared with the number in single precision
-         * @param missingBelow whether a missing number goes to {@code below}
-         * @param below for numbers below the threshold
-         * @param other for all others
+         * @param column the column index
+         * @param threshold the threshold, compared in single precision
+         * @param missingBelow whether missing values follow {@code below}
+         * @param below the branch for values below the threshold
+         * @param other the branch for all other values
          */
         record Split(int column, float threshold, boolean missingBelow, Node below, Node other) implements Node {
             @Override
@@ -48,36 +48,42 @@ public final class Trees {
             }
         }
 
-        /** Adds a value. */
+        /**
+         * Adds a value to the score.
+         *
+         * @param value the value
+         * @param cover the total weight of the training rows that reached this leaf
+         */
         record Leaf(float value, double cover) implements Node {}
     }
 
     /**
-     * Collects trees.
+     * Creates a builder.
      *
-     * @param columns the names of the columns, in the order of the rows that will be scored
-     * @param base for each output the score before any tree
+     * @param columns the column names, in the order of the rows to score
+     * @param base the initial score of each output
+     * @return an empty builder
      */
     public static Builder builder(List<String> columns, double[] base) {
         return new Builder(columns, base);
     }
 
-    /** The names of the columns. */
+    /** {@return the column names} */
     public List<String> columns() {
         return nodes.columns();
     }
 
-    /** The number of scores. */
+    /** {@return the number of scores} */
     public int outputs() {
         return nodes.outputs();
     }
 
-    /** The number of trees. */
+    /** {@return the number of trees} */
     public int size() {
         return nodes.trees();
     }
 
-    /** How many splits compare each column; columns that none compares are left out. */
+    /** {@return the number of splits on each column, omitting unused columns} */
     public SortedMap<String, Integer> asked() {
         SortedMap<String, Integer> asked = new TreeMap<>();
         for (int node = 0; node < nodes.size(); node++) {
@@ -88,15 +94,17 @@ public final class Trees {
         return asked;
     }
 
-    /** Of two outputs the second less the first, as one output: the log-odds of the second. */
+    /** {@return trees with one output: the second output minus the first} */
     public Trees difference() {
         return new Trees(nodes.difference());
     }
 
     /**
-     * The same with all scores multiplied by a factor.
+     * Scales all scores.
      *
-     * @throws IllegalArgumentException if one grows beyond what trees can hold
+     * @param factor the multiplier
+     * @return the scaled trees
+     * @throws IllegalArgumentException if a value exceeds the supported range
      */
     public Trees times(double factor) {
         return new Trees(nodes.times(factor));
@@ -115,7 +123,12 @@ public final class Trees {
         return new Trees(fewer.build());
     }
 
-    /** The score of the first output for each row: the same as one by one, faster. */
+    /**
+     * Scores many rows, faster than one at a time.
+     *
+     * @param rows one array of column values per row
+     * @return the first output for each row
+     */
     public double[] score(float[][] rows) {
         double[] first = new double[rows.length];
         Scratch scratch = new Scratch(columns().size(), outputs());
@@ -129,7 +142,12 @@ public final class Trees {
         return first;
     }
 
-    /** The score of the first output. */
+    /**
+     * Scores one row.
+     *
+     * @param row the column values
+     * @return the first output
+     */
     public double score(float[] row) {
         double[] scores = new double[outputs()];
         Arrays.setAll(scores, nodes::base);
@@ -171,7 +189,7 @@ public final class Trees {
         return nodes;
     }
 
-    /** Collects trees. Owned by one thread. */
+    /** Collects trees. Not thread-safe. */
     public static final class Builder {
         private final TreeNodes.Builder nodes;
 
@@ -179,7 +197,13 @@ public final class Trees {
             nodes = new TreeNodes.Builder(columns, base);
         }
 
-        /** Adds all trees of others with one output over the same columns, and their base, for an output. */
+        /**
+         * Adds another ensemble, including its base score.
+         *
+         * @param output the output to add it to
+         * @param others trees with one output over the same columns
+         * @return this builder
+         */
         public Builder all(int output, Trees others) {
             if (others.outputs() != 1 || !others.columns().equals(nodes.columns())) {
                 throw new IllegalArgumentException(
@@ -192,14 +216,20 @@ public final class Trees {
             return this;
         }
 
-        /** Adds a tree for an output. */
+        /**
+         * Adds one tree.
+         *
+         * @param output the output to add it to
+         * @param root the tree's root
+         * @return this builder
+         */
         public Builder tree(int output, Node root) {
             nodes.begin(output);
             add(root);
             return this;
         }
 
-        /** All trees so far. */
+        /** {@return the trees added so far} */
         public Trees build() {
             return new Trees(nodes.build());
         }

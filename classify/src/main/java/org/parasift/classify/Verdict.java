@@ -3,12 +3,14 @@ package org.parasift.classify;
 import org.parasift.text.Paragraph;
 
 /**
- * What the model says of a paragraph.
+ * Holds the prediction for a paragraph.
  *
- * @param label the most probable label; of equals the first
- * @param probability of that label
- * @param decision what follows by the model's policy
- * @param basis what it rests on
+ * @param paragraph the paragraph's position in its article
+ * @param label the most probable label; the first one in a tie
+ * @param probability the probability of that label
+ * @param decision the result of the model's {@link DecisionPolicy}
+ * @param probabilities the probabilities of all labels
+ * @param basis the evidence or safeguard behind the prediction
  */
 public record Verdict(
         Paragraph paragraph,
@@ -17,13 +19,26 @@ public record Verdict(
         Decision decision,
         Probabilities probabilities,
         Basis basis) {
-    /** The model's judgement of the paragraph. */
+    /**
+     * Creates a prediction with {@link Basis#PARAGRAPH}.
+     *
+     * @param paragraph the paragraph's position in its article
+     * @param label the most probable label
+     * @param probability the probability of that label
+     * @param decision the decision
+     * @param probabilities the probabilities of all labels
+     */
     public Verdict(
             Paragraph paragraph, String label, double probability, Decision decision, Probabilities probabilities) {
         this(paragraph, label, probability, decision, probabilities, Basis.PARAGRAPH);
     }
 
-    /** The probability of a label; 0 of one that the model does not have. */
+    /**
+     * Returns the probability of any label.
+     *
+     * @param ofLabel the label
+     * @return its probability, or 0 if the model has no such label
+     */
     public double probability(String ofLabel) {
         return probabilities.of(ofLabel);
     }
