@@ -15,7 +15,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.report.internal.Html;
 
-/** The articles with most errors, each paragraph with its probability and what the model made of it. */
+/** The articles with the most errors, with each paragraph's probability and decision. */
 record ArticleSection(ReportData report) {
     private static final int CHARS = 1500;
 

@@ -12,7 +12,7 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 
-/** The scores as charts: curves, shares by kind and site, and what more data would bring. */
+/** The curves, the results per kind and site, and the learning curve. */
 record ChartSections(ReportData report) {
     private static final int SITES = 25;
     private static final long SEED = 1;

@@ -12,16 +12,16 @@ import org.parasift.train.eval.Chances;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.report.internal.Plot;
 
-/** The charts of the report, each a question asked of the same predictions. */
+/** Draws the charts of the training report. */
 final class Charts {
     private static final int BARS = 20;
 
-    /** Of two bounds that make a 95 % interval. */
+    /** The confidence of each bound of a two-sided 95% interval. */
     private static final double ONE_SIDED = 0.975;
 
     private Charts() {}
 
-    /** Precision against recall, its band, where the policy drops, and the simple rules. */
+    /** Draws the precision-recall curve with its band, the drop threshold and the baselines. */
     static String precisionRecall(Chances chances, DecisionPolicy policy, Map<String, Scores> rules, long seed) {
         Plot plot = new Plot("Precision against recall", Plot.Axis.share("recall"), Plot.Axis.share("precision"));
         List<double[]> band = new ArrayList<>();
@@ -57,12 +57,12 @@ final class Charts {
         return plot.svg();
     }
 
-    /** What was promised against what came true. */
+    /** Draws the reliability diagram. */
     static String reliability(Chances chances) {
         Plot plot = new Plot(
                 "Reliability of the probabilities",
                 Plot.Axis.share("predicted probability"),
-                Plot.Axis.share("share that came true"));
+                Plot.Axis.share("observed frequency"));
         plot.line("chance", List.of(new double[] {0, 0}, new double[] {1, 1}));
         for (Chances.Bin bin : chances.reliability()) {
             plot.whisker(
@@ -81,7 +81,7 @@ final class Charts {
         return plot.svg();
     }
 
-    /** How many rows got which probability; the scale is that of square roots, or one tall bar would hide the others. */
+    /** Draws the histogram of probabilities on a square-root scale, so that one tall bar does not hide the others. */
     static String histogram(Chances chances) {
         long[][] counts = chances.histogram(BARS);
         List<Double> ticks = new ArrayList<>(List.of(0.0));
@@ -104,7 +104,7 @@ final class Charts {
         labels.add(Figures.count(highest));
         Plot plot = new Plot(
                 "Histogram of probabilities",
-                Plot.Axis.share(chances.ofSpam() ? "P(spam)" : "probability of the label given"),
+                Plot.Axis.share(chances.ofSpam() ? "P(spam)" : "probability of the predicted label"),
                 new Plot.Axis("rows (square-root scale)", 0, top, ticks, labels));
         for (int b = 0; b < BARS; b++) {
             double from = (double) b / BARS;
@@ -117,7 +117,7 @@ final class Charts {
         return plot.svg();
     }
 
-    /** The least round number that is not below another: 1, 2, 5, 10, 15, 20, 25 … 95, 100, 150 … */
+    /** Rounds up to one of 1, 2, 5, 10, 15, 20, 25 … 95, 100, 150 … */
     static long roundedUp(long count) {
         long unit = 1;
         while (count > 100 * unit) {
@@ -131,7 +131,7 @@ final class Charts {
         return (count + 5 * unit - 1) / (5 * unit) * (5 * unit);
     }
 
-    /** Scores by size of the training data. */
+    /** Draws the learning curve. */
     static String learning(LearningCurve curve) {
         List<LearningCurve.Point> points = curve.points();
         double low = points.stream().mapToDouble(LearningCurve.Point::low).min().orElse(1);
@@ -152,7 +152,7 @@ final class Charts {
                 points.stream().map(point -> Figures.count(point.articles())).toList();
         Plot plot = new Plot(
                 "Learning curve",
-                new Plot.Axis("articles trained on", -0.3, points.size() - 0.7, places, sizes),
+                new Plot.Axis("training articles", -0.3, points.size() - 0.7, places, sizes),
                 new Plot.Axis(curve.measure(), from, to, ticks, labels));
         List<double[]> line = new ArrayList<>();
         for (int i = 0; i < points.size(); i++) {
@@ -164,11 +164,11 @@ final class Charts {
         return plot.svg();
     }
 
-    /** An interval in words, if there is one. */
+    /** Formats the interval of a metric, or returns an empty string if it is unknown. */
     static String interval(Scores scores, String name) {
         Scores.Interval interval = scores.intervals().get(name);
         return interval == null || !interval.isKnown()
                 ? ""
-                : " (95 %: " + Figures.score(interval.low()) + "–" + Figures.score(interval.high()) + ")";
+                : " (95% interval " + Figures.score(interval.low()) + "–" + Figures.score(interval.high()) + ")";
     }
 }

@@ -120,9 +120,9 @@ public final class CleaningReport {
                 .and(
                         "groups",
                         List.of(
-                                group("Articles that lost most", shortened),
+                                group("Articles with the most text removed", shortened),
                                 group("Longest articles removed entirely", emptied)));
-        return Html.page("Parasift: what was removed", "cleaning", view);
+        return Html.page("Parasift cleaning report", "cleaning", view);
     }
 
     private static String tracked(Map<String, ?> counts, String name) {
@@ -201,7 +201,10 @@ public final class CleaningReport {
             case MOSTLY_DROPPED -> "more than half removed";
             case EMPTIED -> "removed entirely";
             case KEPT_WHOLE -> "kept whole: too little would remain";
-            case UNKNOWN_LANGUAGE -> "kept: unsupported language";
+            default ->
+                outcome == Outcome.UNKNOWN_LANGUAGE
+                        ? "kept: unsupported language"
+                        : "removed: error or access-check page";
         };
     }
 }

@@ -17,11 +17,11 @@ import org.parasift.text.Article;
 import org.parasift.token.Tailoring;
 
 /**
- * What is to be seen around a paragraph, whatever model judges it: {@code repeats paragraph 0}, {@code neighbours are
- * headlines}, {@code 0 of 9 names occur elsewhere in the article}. Immutable and thread-safe.
+ * Describes a paragraph's surroundings independently of any model, for example {@code repeats paragraph 0} or {@code
+ * 0 of 9 names occur elsewhere in the article}. Immutable and thread-safe.
  */
 public final class Context {
-    /** From this share on a paragraph is said to stand in another one. */
+    /** The overlap from which a paragraph counts as repeated in another one. */
     private static final float MOST = 0.5f;
 
     private final FeatureExtractor extractor = new FeatureRecipe(
@@ -36,22 +36,22 @@ public final class Context {
 
     private final BiFunction<Article, Integer, String> naming;
 
-    /** Ready for any article; other paragraphs are named by their numbers from 0. */
+    /** Creates a describer that refers to paragraphs by their zero-based index. */
     public Context() {
         this((article, paragraph) -> "paragraph " + paragraph);
     }
 
-    /** The same with another way to name the paragraphs of an article. */
+    /** Creates a describer that refers to paragraphs by the given function. */
     public Context(BiFunction<Article, Integer, String> naming) {
         this.naming = naming;
     }
 
-    /** What is to be seen around a paragraph of an article; nothing, if it is all there is. */
+    /** Describes the surroundings of a paragraph. The list is empty if the article has only one. */
     public List<String> of(Article article, int paragraph) {
         return of(article).apply(paragraph);
     }
 
-    /** The same for several paragraphs, by their numbers; the article is read once. For one thread. */
+    /** Analyses an article once and describes its paragraphs by index. The result is not thread-safe. */
     public IntFunction<List<String>> of(Article article) {
         if (article.paragraphs().size() == 1) {
             return paragraph -> List.of();
@@ -90,22 +90,22 @@ public final class Context {
 
     private void repeats(List<String> facts, Article article, int paragraph, float[] row) {
         if (is(row, "repetition:equal-before")) {
-            facts.add("repeats " + likest(article, paragraph, 0, paragraph));
+            facts.add("repeats " + mostSimilar(article, paragraph, 0, paragraph));
         } else if (value(row, "repetition:runs-before") >= MOST) {
-            facts.add(percent(value(row, "repetition:runs-before")) + " of it stands in "
-                    + likest(article, paragraph, 0, paragraph));
+            facts.add(percent(value(row, "repetition:runs-before")) + " of it appears in "
+                    + mostSimilar(article, paragraph, 0, paragraph));
         }
         int last = article.paragraphs().size();
         if (is(row, "repetition:equal-after")) {
-            facts.add("is repeated by " + likest(article, paragraph, paragraph + 1, last));
+            facts.add("is repeated by " + mostSimilar(article, paragraph, paragraph + 1, last));
         } else if (value(row, "repetition:runs-after") >= MOST) {
-            facts.add(percent(value(row, "repetition:runs-after")) + " of it stands again in "
-                    + likest(article, paragraph, paragraph + 1, last));
+            facts.add(percent(value(row, "repetition:runs-after")) + " of it appears again in "
+                    + mostSimilar(article, paragraph, paragraph + 1, last));
         }
     }
 
-    /** Of the paragraphs from one to before another the one whose words are most alike, the first of equals. */
-    private String likest(Article article, int paragraph, int from, int to) {
+    /** Names the first of the most similar paragraphs between {@code from} and {@code to} (exclusive). */
+    private String mostSimilar(Article article, int paragraph, int from, int to) {
         Set<String> own = words(article.text(paragraph));
         int best = from;
         double most = -1;
@@ -127,7 +127,7 @@ public final class Context {
     }
 
     private static String percent(float share) {
-        return Math.round(100 * share) + " %";
+        return Math.round(100 * share) + "%";
     }
 
     private boolean is(float[] row, String column) {

@@ -13,7 +13,7 @@ import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Scores;
 
-/** What was scored, how it was held out, what was decided, and the scores as tables. */
+/** The data, its split, the decisions and the score tables. */
 record DataSections(ReportData report) {
     private static final int SHOWN = 10;
 
@@ -65,7 +65,7 @@ record DataSections(ReportData report) {
                 rows.add(List.of(decision.name(), Figures.count(all), Figures.count(spam), Figures.count(all - spam)));
             }
         }
-        return View.table(List.of("decision", "rows", "spam", "rest"), rows);
+        return View.table(List.of("decision", "rows", "actual spam", "actual other"), rows);
     }
 
     View confusion() {
@@ -95,7 +95,7 @@ record DataSections(ReportData report) {
         rules.add(rule("this model", scores));
         report.evaluation().baselines().forEach((name, of) -> rules.add(rule(name, of)));
         View baselines = View.table(
-                List.of("classifier", "accuracy", "macro F1", report.ofSpam() ? "F1 spam" : "lowest F1"), rules);
+                List.of("classifier", "accuracy", "macro F1", report.ofSpam() ? "spam F1" : "lowest F1"), rules);
         return View.of("matrix", matrix)
                 .and("tables", List.of(perLabel, baselines))
                 .and("accuracy", Figures.score(scores.accuracy()) + Charts.interval(scores, "accuracy"))

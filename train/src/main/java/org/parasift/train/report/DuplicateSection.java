@@ -10,10 +10,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.report.internal.Html;
 
-/**
- * Text that occurs more than once in the data, so that a model may have seen what it is tested on: articles that share text,
- * and rows that are equal word for word, with the same label or with another.
- */
+/** Near-duplicate articles and identical rows, which may leak between folds or have conflicting labels. */
 record DuplicateSection(ReportData report) {
     private static final int CLUSTERS = 20;
     private static final int NAMES = 6;

@@ -10,10 +10,10 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.report.internal.Html;
 
-/** The errors of which the model was surest, with its reasons. */
+/** The most confident errors, with their explanations. */
 record ErrorSection(ReportData report) {
     private static final int CHARS = 400;
-    private static final String NOTHING = "nothing known";
+    private static final String NOTHING = "no features";
 
     View view() {
         List<View> worst = report.findings().worst().stream().map(this::error).toList();
@@ -37,16 +37,16 @@ record ErrorSection(ReportData report) {
                 .and("reasons", findings.why(example).map(ErrorSection::reasons).orElse(""));
     }
 
-    /** The true label, and the kind if there is one. */
+    /** Returns the actual label and its kind, if any. */
     static String truth(Example example) {
         return example.label() + (example.kind().isEmpty() ? "" : " (" + example.kind() + ")");
     }
 
-    /** What speaks for the label given, and what against it, the strongest first. */
+    /** Lists the features for and against the label, strongest first. */
     static String reasons(Explanation why) {
         String against = reasons(why, reason -> reason.contribution() < 0);
         return "For " + why.label() + ": " + reasons(why, reason -> reason.contribution() >= 0) + "."
-                + (against.equals(NOTHING) ? "" : " Against it: " + against + ".");
+                + (against.equals(NOTHING) ? "" : " Against: " + against + ".");
     }
 
     private static String reasons(Explanation why, Predicate<Reason> which) {

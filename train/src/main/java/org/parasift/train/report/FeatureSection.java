@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 
-/** What the model looks at: the strongest weights, or what the columns of its trees contribute. */
+/** The highest weights of a linear model, or the most important features of trees. */
 record FeatureSection(ReportData report) {
     private static final int STRONGEST = 15;
 

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** How the report writes numbers: the same whatever the locale. */
+/** Formats numbers independently of the locale. */
 final class Figures {
     private Figures() {}
 

@@ -20,23 +20,23 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 
 /**
- * What is shown of single paragraphs: the articles with most errors, and the worst errors, each with its reasons by the
- * very model that scored it. Fed fold by fold, so that no model need be kept; of each fold only what may be shown at the
- * end is explained.
+ * Collects the worst errors and the articles with the most errors, each explained by the model that scored it. Folds
+ * are added one at a time, so no model has to be retained, and only paragraphs that can appear in the report are
+ * explained.
  */
 public final class Findings {
-    /** Articles shown at most. */
+    /** The most articles shown. */
     static final int ARTICLES = 40;
 
-    /** Paragraphs shown at most, but for the article that passes it. */
+    /** No further article is shown once this many paragraphs are. */
     static final int PARAGRAPHS = 1500;
 
-    /** Errors shown at most. */
+    /** The most errors shown. */
     static final int ERRORS = 20;
 
     private static final int REASONS = 4;
 
-    /** Rows of a fold whose reasons are added up for a model that has no table of weights. */
+    /** The rows sampled per fold to estimate feature importance for trees. */
     private static final int SAMPLE = 400;
 
     private final Map<Example, Prediction> predictions = new LinkedHashMap<>();
@@ -46,19 +46,19 @@ public final class Findings {
     private long sampled;
 
     /**
-     * What a column has contributed to scores, or the neighbours have.
+     * The importance of a feature.
      *
-     * @param column its name
-     * @param size mean size of its contributions
-     * @param forIt share of the rows in which it spoke for the label of the score
+     * @param column the feature name
+     * @param size the mean absolute contribution
+     * @param forIt the fraction of rows in which the contribution was positive
      */
     record Influence(String column, double size, double forIt) {}
 
     /**
-     * Takes a fold, or all there is.
+     * Adds the predictions of one fold, or of a whole evaluation.
      *
-     * @param model that made the predictions; empty if none did
-     * @param fold its predictions, articles together
+     * @param model the model that made the predictions, if any
+     * @param fold the predictions, grouped by article
      */
     public void add(Optional<Model> model, List<Prediction> fold) {
         fold.forEach(prediction -> predictions.put(prediction.example(), prediction));
@@ -103,7 +103,7 @@ public final class Findings {
         }
     }
 
-    /** The columns that count most in a model of trees, over an even sample of the rows; empty of other models. */
+    /** Returns the most important features of a tree model, or nothing for other models. */
     List<Influence> influences(int most) {
         return influences.values().stream()
                 .map(sum -> new Influence(sum.column, sum.size / sampled, sum.forIt / sampled))
@@ -112,12 +112,12 @@ public final class Findings {
                 .toList();
     }
 
-    /** How many rows that sample has. */
+    /** Returns the number of rows behind {@link #influences}. */
     long sampled() {
         return sampled;
     }
 
-    /** The same rows with the labels that follow from a policy. */
+    /** Returns a copy whose predicted labels follow the thresholds of a policy. */
     Findings decided(List<String> labels, DecisionPolicy policy) {
         Findings decided = new Findings();
         predictions.forEach((row, prediction) -> decided.predictions.put(row, prediction.decided(labels, policy)));
@@ -128,7 +128,7 @@ public final class Findings {
         return decided;
     }
 
-    /** The worst errors: the surest ones first. */
+    /** Returns the errors, most confident first. */
     List<Prediction> worst() {
         return worst(List.copyOf(predictions.values()));
     }
@@ -138,7 +138,7 @@ public final class Findings {
         return articles(List.copyOf(predictions.values()));
     }
 
-    /** Why a row got its label; empty if nobody asked. */
+    /** Returns the explanation of a row, if one was collected. */
     Optional<Explanation> why(Example row) {
         return Optional.ofNullable(reasons.get(row));
     }
@@ -151,7 +151,7 @@ public final class Findings {
                 .toList();
     }
 
-    /** The probability of the label given; before there are decisions that is the greatest one. */
+    /** Returns the probability of the predicted label, or the highest one before a policy is applied. */
     double confidence(Prediction row) {
         int given = labels.indexOf(row.label());
         if (given >= 0) {
@@ -163,7 +163,7 @@ public final class Findings {
                 .orElse(0);
     }
 
-    /** How many rows did not get their label. */
+    /** Counts the misclassified rows. */
     static long errors(List<Prediction> rows) {
         return rows.stream().filter(Prediction::isWrong).count();
     }

@@ -19,45 +19,43 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 
 /**
- * Whether more data would help: scores of models that learned from an eighth, a quarter, a half and all of the articles,
- * none of them calibrated. Tested are the same held-out folds each time, at most three of them; the smaller sets lie in the
- * larger ones. Whole articles are taken away, so each set stays free of what it is tested on.
+ * The scores of uncalibrated models trained on an eighth, a quarter, half and all of the articles. Every size is
+ * tested on the same held-out folds (at most three), and each training set contains the smaller ones.
  *
- * @param measure what the scores are
- * @param folds tested
- * @param points small to large
- * @param doubling the models of a half against those of all; empty if a half had one label only
+ * @param measure the name of the metric
+ * @param folds the number of folds tested
+ * @param points in order of increasing size
+ * @param doubling half of the data compared with all of it; empty if the half had only one label
  */
 public record LearningCurve(String measure, int folds, List<Point> points, Optional<PairedComparison> doubling) {
     private static final int FOLDS = 3;
     private static final List<Integer> PARTS = List.of(8, 4, 2, 1);
 
-    /** A gain that is not worth the labels. */
+    /** Smaller gains do not justify more labelling. */
     private static final double LITTLE = 0.01;
 
     public LearningCurve {
         points = List.copyOf(points);
     }
 
-    /** A curve of which no more is known. */
+    /** Creates a curve without a comparison of its last two sizes. */
     public LearningCurve(String measure, int folds, List<Point> points) {
         this(measure, folds, points, Optional.empty());
     }
 
     /**
-     * A size and what it gives: articles and rows trained on, each the mean over the folds, then the score of all tested folds
-     * together with its 95 % interval.
+     * One training size: the mean number of articles and rows per fold, and the pooled score with its 95% interval.
      */
     public record Point(long articles, long rows, double score, double low, double high) {}
 
-    /** Fits a model, as the run did that is being reported. */
+    /** Fits a model with the settings of the reported run. */
     @FunctionalInterface
     public interface Learner {
-        /** A model of rows of at least two labels. */
+        /** Fits a model to rows that have at least two labels. */
         Model fit(List<Example> rows);
     }
 
-    /** The same; {@code predictions} are ignored, since they may be calibrated. */
+    /** Computes a learning curve. {@code predictions} are ignored because they may be calibrated. */
     public static LearningCurve of(
             Corpus corpus, Split split, List<Prediction> predictions, Learner learner, long seed) {
         return of(corpus, split, learner, seed);
@@ -66,7 +64,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
     /**
      * Trains on parts of the training rows of the first folds.
      *
-     * @param seed that draws the articles
+     * @param seed the random seed for sampling articles
      */
     public static LearningCurve of(Corpus corpus, Split split, Learner learner, long seed) {
         List<String> labels = corpus.labels();
@@ -95,22 +93,24 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         return new LearningCurve(spam ? "F1 of spam" : "macro F1", folds, points, doubling);
     }
 
-    /** What follows for somebody who could label more. */
+    /** States whether labelling more data is likely to help. */
     String conclusion() {
         if (doubling.isEmpty()) {
             return "There are too few articles to say whether more would help.";
         }
         PairedComparison last = doubling.get();
-        String change =
-                "Twice the articles changed it by " + Figures.signed(last.f1().value());
+        String change = "Doubling the training data changed the score by "
+                + Figures.signed(last.f1().value());
         if (last.isClear()) {
-            return change + ", which is beyond chance: "
-                    + (last.f1().value() > 0 ? "more data of this kind should help." : "more of the same does harm.");
+            return change + ", which is significant: "
+                    + (last.f1().value() > 0
+                            ? "more data of this kind should help."
+                            : "more data of this kind lowers the score.");
         }
         Scores.Interval interval = last.f1().interval();
         return last.units().enough() && interval.high() < LITTLE
-                ? change + ", and by " + Figures.signed(interval.high()) + " at most: more of the same helps little."
-                : change + ", which may be chance: these articles do not say whether more would help.";
+                ? change + " (at most " + Figures.signed(interval.high()) + "): more data of this kind helps little."
+                : change + ", which is not significant: it is unclear whether more data would help.";
     }
 
     private static boolean hasTwoLabels(List<Example> rows) {

@@ -15,17 +15,17 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.internal.Html;
 
 /**
- * An HTML page about a model and its scores. The page needs no other file, runs no script and loads nothing from any
- * network; the same report gives the same bytes.
+ * An HTML report on a model and its scores. The page is self-contained, has no scripts and is deterministic.
  *
- * @param split how it was divided into folds; empty if a finished model was scored on all of it
- * @param evaluation the scores; where the model's thresholds decide otherwise than its labels, those of the decisions
- * @param predictions for every row that counts; the same holds for their labels
- * @param model the model the page is about; held-out predictions are by models like it
+ * @param corpus the labelled data
+ * @param split the cross-validation folds; empty if an existing model was evaluated
+ * @param evaluation the scores, which are recomputed if the model's thresholds change any predicted label
+ * @param predictions one for each scored row
+ * @param model the final model; cross-validated predictions come from models trained the same way
  * @param findings the errors and articles to show, collected from the same predictions
- * @param learning scores by size of the training data, if they were asked for
- * @param warnings what a reader of the scores must know
- * @param command the command line that gives the same page
+ * @param learning the learning curve, if requested
+ * @param warnings caveats shown with the summary
+ * @param command the command line that reproduces the page
  */
 public record Report(
         Corpus corpus,
@@ -53,7 +53,7 @@ public record Report(
         warnings = List.copyOf(warnings);
     }
 
-    /** Writes the page; an existing file is replaced only when all is written. */
+    /** Writes the page atomically. */
     public void write(Path file) throws IOException {
         AtomicFile.write(file, html());
     }
@@ -93,7 +93,7 @@ public record Report(
         List<List<String>> rows = new ArrayList<>();
         corpus.hashes().forEach((file, hash) -> rows.add(List.of("SHA-256 of " + file, hash)));
         model.manifest().forEach((key, value) -> {
-            // The sketches of training articles are for programs.
+            // The sketches of training articles are not human-readable.
             if (!key.equals(Evaluation.SKETCHES)
                     && rows.stream().noneMatch(row -> row.get(1).equals(value) && value.length() == 64)) {
                 rows.add(List.of(split.isPresent() ? key : "model: " + key, value));

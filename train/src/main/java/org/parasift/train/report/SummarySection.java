@@ -1,5 +1,6 @@
 package org.parasift.train.report;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,8 +14,9 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.report.internal.BarChart;
 
-/** The scores in one sentence, and what must be known with them. */
+/** The main scores, the comparison with baselines and the caveats. */
 record SummarySection(ReportData report) {
     /** More files are counted, not named. */
     private static final int MOST_NAMES = 3;
@@ -28,12 +30,49 @@ record SummarySection(ReportData report) {
                                 Figures.percent(scores.label(ReportData.SPAM).recall()))
                         .and("lost", Figures.percent(1 - scores.kept()))
                 : baseline(Scores::accuracy);
-        return view.and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
+        return view.and("tiles", tiles(scores))
+                .and("chart", chart().html())
+                .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
                 .and("customThresholds", !report.model().policy().equals(DecisionPolicy.STANDARD))
                 .and("trainedOn", known() ? trainedOn() : "");
     }
 
-    /** Those of the data that a finished model was trained on. */
+    private List<View> tiles(Scores scores) {
+        if (!report.ofSpam()) {
+            return List.of(
+                    tile("Accuracy", Figures.score(scores.accuracy())),
+                    tile("Macro F1", Figures.score(scores.macroF1())));
+        }
+        Scores.PerLabel spam = scores.label(ReportData.SPAM);
+        return List.of(
+                tile("Spam F1", Figures.score(spam.f1())),
+                tile("Spam precision", Figures.percent(spam.precision())),
+                tile("Spam recall", Figures.percent(spam.recall())),
+                tile("Other text kept", Figures.percent(scores.kept())));
+    }
+
+    private static View tile(String name, String value) {
+        return View.of("name", name).and("value", value);
+    }
+
+    private BarChart chart() {
+        List<BarChart.Bar> bars = new ArrayList<>();
+        bars.add(bar("this model", report.evaluation().scores(), true));
+        report.evaluation().baselines().forEach((name, scores) -> bars.add(bar(name, scores, false)));
+        bars.sort(Comparator.comparingDouble(bar -> -bar.value()));
+        return new BarChart((report.ofSpam() ? "Spam F1" : "Accuracy") + ", with 95% intervals", bars);
+    }
+
+    private BarChart.Bar bar(String name, Scores scores, boolean highlighted) {
+        double value = report.ofSpam() ? scores.label(ReportData.SPAM).f1() : scores.accuracy();
+        Scores.Interval interval =
+                scores.intervals().getOrDefault(report.ofSpam() ? "f1 spam" : "accuracy", Scores.Interval.UNKNOWN);
+        double low = interval.isKnown() ? interval.low() : value;
+        double high = interval.isKnown() ? interval.high() : value;
+        return new BarChart.Bar("", name, value, low, high, Figures.score(value), highlighted);
+    }
+
+    /** Returns the evaluated files that an existing model was trained on. */
     private List<String> files() {
         return report.split().isPresent() ? List.of() : TrainedOn.files(report.model(), report.corpus());
     }
@@ -76,7 +115,7 @@ record SummarySection(ReportData report) {
                 "comparison", verdict(comparison.isClear() && comparison.f1().value() > 0 == own > other, own, other));
     }
 
-    /** @param clear whether the difference is beyond chance */
+    /** @param clear whether the difference is significant */
     static String verdict(boolean clear, double own, double other) {
         if (own == other) {
             return "scores the same";

@@ -7,19 +7,15 @@ import org.parasift.classify.Reason;
 import org.parasift.train.io.Resources;
 
 /**
- * Features as a person says them. The words stand in {@code wording.txt}: {@code =} is a number, {@code ?} a thing that is
- * so or not, {@code :} what all features of a family look at.
- *
- * <pre>
- * shape:chars<110 => characters: under 110      word:read more => words “read more”      shape:chars => characters: 34
- * </pre>
+ * Describes features in words, using {@code wording.txt}. There, {@code =} marks a number, {@code ?} a flag, and
+ * {@code :} a whole feature family. For example, {@code word:read more} becomes {@code words “read more”}.
  */
 public final class Wording {
     private static final Map<String, String> WORDS = load();
 
     private Wording() {}
 
-    /** What a reason says. */
+    /** Describes a reason, including its value. */
     public static String of(Reason reason) {
         String name = reason.feature();
         int cut = name.startsWith("word:") || name.startsWith("chars:") ? -1 : name.lastIndexOf('<');
@@ -37,27 +33,27 @@ public final class Wording {
         return gram(name);
     }
 
-    /** What a feature or column is, whatever its value. */
+    /** Describes a feature without a value. */
     static String ofFeature(String name) {
         String words = of(new Reason(name, 1, 0));
         return words.endsWith(": 1") ? words.substring(0, words.length() - ": 1".length()) : words;
     }
 
-    /** What a feature looks at, whatever it finds: {@code its words}, {@code the paragraphs around it}. */
+    /** Describes a feature's family, such as {@code its words} or {@code the surrounding paragraphs}. */
     public static String subject(String feature) {
         int family = feature.indexOf(':');
         return WORDS.getOrDefault(family < 0 ? feature : feature.substring(0, family + 1), ":" + feature)
                 .substring(1);
     }
 
-    /** Whether a column has words of its own. */
+    /** Returns whether a column has a description. */
     static boolean knows(String column) {
         return WORDS.containsKey(column) || column.startsWith("text:");
     }
 
     private static String gram(String name) {
         if (name.equals("bias")) {
-            return "before anything is known";
+            return "base score (bias)";
         }
         if (name.startsWith("word:^ ")) {
             return "begins with “" + name.substring("word:^ ".length()) + "”";
@@ -68,21 +64,21 @@ public final class Wording {
         if (name.startsWith("word:")) {
             return (name.indexOf(' ') < 0 ? "word “" : "words “") + name.substring("word:".length()) + "”";
         }
-        return name.startsWith("chars:") ? "letters “" + name.substring("chars:".length()) + "”" : name;
+        return name.startsWith("chars:") ? "character n-gram “" + name.substring("chars:".length()) + "”" : name;
     }
 
-    /** A score of the words alone: of the paragraph, or of what the end of the name says. */
+    /** Describes a text score. The suffix of its name selects which words were scored. */
     private static String text(String name, int cut, double value) {
         int less = name.lastIndexOf('<');
         String score = cut < 0 || less < 0 ? name : name.substring(0, less);
         String of = "its words";
         for (String[] end : new String[][] {
-            {"-article", "the article's words"},
-            {"-relative", "its words, against the article's"},
-            {"-lead", "the article's first words"},
-            {"-whole", "all words of the article"},
-            {"-before", "the words of the paragraph before"},
-            {"-after", "the words of the paragraph after"}
+            {"-article", "the article"},
+            {"-relative", "its words relative to the article"},
+            {"-lead", "the article's lead"},
+            {"-whole", "the whole article"},
+            {"-before", "the previous paragraph"},
+            {"-after", "the next paragraph"}
         }) {
             if (score.endsWith(end[0])) {
                 score = score.substring(0, score.length() - end[0].length());
@@ -90,7 +86,7 @@ public final class Wording {
             }
         }
         String figure = cut < 0 || less < 0 ? number(value) : "under " + name.substring(less + 1);
-        return "how much " + of + " sound like " + score + ": " + figure;
+        return "“" + score + "” score of " + of + ": " + figure;
     }
 
     private static String number(double value) {

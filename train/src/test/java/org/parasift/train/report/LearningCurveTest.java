@@ -14,12 +14,12 @@ class LearningCurveTest {
     @ParameterizedTest
     @CsvSource({
         "0.05, 0.02, 0.08, 40, 0.001, more data of this kind should help.",
-        "-0.05, -0.08, -0.02, 40, 0.001, more of the same does harm.",
-        "0.05, 0.02, 0.08, 5, 0.001, these articles do not say whether more would help.",
-        "0.05, 0.02, 0.08, 40, 0.2, these articles do not say whether more would help.",
-        "0.02, -0.03, 0.07, 40, 0.2, these articles do not say whether more would help.",
-        "0.001, -0.005, 0.006, 40, 0.7, more of the same helps little.",
-        "0, 0, 0, 0, 1, these articles do not say whether more would help."
+        "-0.05, -0.08, -0.02, 40, 0.001, more data of this kind lowers the score.",
+        "0.05, 0.02, 0.08, 5, 0.001, it is unclear whether more data would help.",
+        "0.05, 0.02, 0.08, 40, 0.2, it is unclear whether more data would help.",
+        "0.02, -0.03, 0.07, 40, 0.2, it is unclear whether more data would help.",
+        "0.001, -0.005, 0.006, 40, 0.7, more data of this kind helps little.",
+        "0, 0, 0, 0, 1, it is unclear whether more data would help."
     })
     void concludesOnlyWhatFollows(double gain, double low, double high, int differing, double chance, String end) {
         PairedComparison.Difference f1 =

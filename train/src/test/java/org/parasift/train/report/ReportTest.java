@@ -211,6 +211,10 @@ class ReportTest {
                         ">D</span>",
                         "For spam: ");
         assertThat(html.split("<article>", -1)).hasSize(6);
+        assertThat(html)
+                .as("the summary comes first, and the articles are collapsed")
+                .containsSubsequence(
+                        "Spam F1</p>", "Bar chart: Spam F1", "<nav>", "<details><summary>Showing 5 of 5 articles");
     }
 
     @Test

@@ -22,7 +22,7 @@ class WordingTest {
             value = {
                 "shape:chars<110 => 1 => characters: under 110",
                 "shape:chars => 34 => characters: 34",
-                "cohesion:share => 0.125 => share of its words in the rest of the article, rare ones weighing more: 0.13",
+                "cohesion:share => 0.125 => IDF-weighted word overlap with the rest of the article: 0.13",
                 "repetition:equal => 1 => repeats an earlier paragraph",
                 "shape:headline => 0 => looks like a headline: no",
                 "word:newsletter => 1 => word “newsletter”",
@@ -30,11 +30,11 @@ class WordingTest {
                 "word:read more => 2 => words “read more”",
                 "word:^ read => 1 => begins with “read”",
                 "word:minutes ago $ => 1 => ends with “minutes ago”",
-                "chars:<ira => 1 => letters “<ira”",
-                "text:furniture => 1.5 => how much its words sound like furniture: 1.50",
-                "text:furniture-before<0.25 => 1 => how much the words of the paragraph before sound like furniture: under 0.25",
-                "bias => 1 => before anything is known",
-                "run => 1 => the paragraphs around it sound like another story too",
+                "chars:<ira => 1 => character n-gram “<ira”",
+                "text:furniture => 1.5 => “furniture” score of its words: 1.50",
+                "text:furniture-before<0.25 => 1 => “furniture” score of the previous paragraph: under 0.25",
+                "bias => 1 => base score (bias)",
+                "run => 1 => nearby paragraphs also seem to be from another article",
                 "strange:thing<2 => 1 => strange:thing<2",
             })
     void featuresHaveWords(String feature, double value, String words) {
