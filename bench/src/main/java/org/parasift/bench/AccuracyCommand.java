@@ -12,13 +12,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures how often linear models over words are right. */
+/** Measures the accuracy of linear text classifiers. */
 @Command(
         name = "accuracy",
-        description =
-                "Trains parasift, fasttext (if installed) and Tribuo's text pipeline on NAME-train.csv, settings chosen"
-                        + " on training rows only, and counts right labels on NAME-test.csv. Prints and writes accuracy.md and"
-                        + " accuracy.json.",
+        description = "Compares the accuracy of Parasift, fastText (if installed) and Tribuo. Trains and tunes "
+                + "on NAME-train.csv and tests on NAME-test.csv.",
         sortOptions = false,
         footer = {
             "",
@@ -35,7 +33,7 @@ final class AccuracyCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             defaultValue = "agnews,newsgroups",
-            description = "Which sets. Default: ${DEFAULT-VALUE}.")
+            description = "Dataset names. Default: ${DEFAULT-VALUE}.")
     private List<String> sets = List.of();
 
     @Override

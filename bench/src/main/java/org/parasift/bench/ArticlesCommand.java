@@ -11,18 +11,17 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a corpus to try things on. */
+/** Generates a synthetic corpus. */
 @Command(
         name = "articles",
-        description =
-                "Writes generated articles, a line of JSON each: as long as scraped ones, with what sites add to them.",
+        description = "Generates synthetic articles with boilerplate as JSON Lines.",
         sortOptions = false,
         footer = {"", "Examples:", "  parasift bench articles articles.jsonl --mb 1000 --seed 7"})
 final class ArticlesCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
-    @Parameters(paramLabel = "FILE.jsonl", description = "The file to write.")
+    @Parameters(paramLabel = "FILE.jsonl", description = "Output file.")
     private Path file = Path.of("");
 
     @Mixin

@@ -2,7 +2,6 @@ package org.parasift.bench;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,10 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.report.BenchException;
+import org.parasift.bench.report.JmhResults;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;
+import org.parasift.bench.text.BenchText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Spec;
 /** Runs JMH benchmarks and makes a report of them. */
 @Command(
         name = "parasift bench",
-        description = "Measures Parasift against named peers and writes a report (JSON, Markdown, HTML).",
+        description = "Benchmarks Parasift against other libraries and writes JSON, Markdown and HTML reports. "
+                + "Without a command, runs the JMH benchmarks.",
         subcommands = {
             AccuracyCommand.class,
             ArticlesCommand.class,
@@ -42,48 +45,65 @@ import picocli.CommandLine.Spec;
         usageHelpAutoWidth = true,
         footer = {
             "",
-            "Reports go to bench/reports, those of --quick to bench/target/reports.",
-            "-Dbench.corpus=FILE in PARASIFT_JAVA_OPTS measures on your own text instead of the generated English,",
-            "-Dbench.articles=FILE.jsonl.gz the built-in model on your own articles (lines of JSON with a text).",
-            "Exit codes: 0 done, 1 slower than --factor allows, bad input or I/O, 2 wrong usage.",
+            "System properties (set them in PARASIFT_JAVA_OPTS):",
+            "  -Dbench.articles=FILE  JSON Lines articles for the builtin and trees benchmarks",
+            "  -Dbench.corpus=FILE    text that replaces the generated English",
+            "",
+            "Exit codes: 0 success; 1 regression, invalid input or I/O error; 2 usage error.",
             "",
             "Examples:",
             "  parasift bench --list",
             "  parasift bench tokenizers --quick",
+            "  parasift bench tokenizers --text news.txt",
             "  parasift bench tokenizers.lucene tokenizers.parasift --forks 3",
-            "  parasift bench token --against bench/reports/token-jdk17.json"
+            "  parasift bench tokenizers --against old.json"
         })
 final class BenchCommand implements Callable<Integer> {
+    private static final String TEXT_BENCHMARKS = "(?i)(tokenizers|foldhash|shapes|limits)(\\..*)?";
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "What to run: a group (token), a class (tokenizers), or one method of a class"
-                    + " (tokenizers.lucene). Default: everything. --list names them.")
+            description = "A group (token), a class (tokenizers) or a method (tokenizers.lucene); see --list. "
+                    + "Default: all benchmarks.")
     private List<String> names = new ArrayList<>();
 
-    @Option(names = "--quick", description = "One fork, short iterations, small inputs: a smoke test, not a result.")
+    @Option(names = "--list", description = "List the benchmarks and exit.")
+    private boolean list;
+
+    @Option(names = "--quick", description = "Run a smoke test: one fork, short iterations and small inputs.")
     private boolean quick;
 
-    @Option(names = "--forks", paramLabel = "N", description = "Virtual machines a benchmark. Default: 5, quick 1.")
+    @Option(
+            names = "--text",
+            paramLabel = "FILE",
+            description = "Measure the tokenizers on this text file as well as on generated text. Each line is a "
+                    + "paragraph.")
+    private @Nullable Path text;
+
+    @Option(
+            names = "--forks",
+            paramLabel = "N",
+            description = "JVM forks per benchmark. Default: 5, or 1 with --quick.")
     private @Nullable Integer forks;
+
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Output folder. Default: bench/reports, or bench/target/reports with --quick.")
+    private @Nullable Path out;
 
     @Mixin
     private ComparisonOptions comparison = new ComparisonOptions();
-
-    @Option(names = "--out", paramLabel = "DIR", description = "Where reports go.")
-    private @Nullable Path out;
-
-    @Option(names = "--list", description = "List what can be run, and exit.")
-    private boolean list;
 
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Print this help, and exit.")
+            description = "Show this help and exit.")
     @SuppressWarnings("UnusedVariable") // picocli acts on it
     private boolean help;
 
@@ -99,6 +119,12 @@ final class BenchCommand implements Callable<Integer> {
         comparison.requireFactorOfOne();
         if (forks != null && forks < 1) {
             throw usage("--forks " + forks + ": expected at least 1");
+        }
+        if (text != null && names.isEmpty()) {
+            names.add("tokenizers");
+        }
+        if (text != null && !names.stream().allMatch(name -> name.matches(TEXT_BENCHMARKS))) {
+            throw usage("--text applies only to tokenizers, foldhash, shapes and limits");
         }
         List<String> includes;
         try {
@@ -120,28 +146,46 @@ final class BenchCommand implements Callable<Integer> {
         String corpus = System.getProperty("bench.corpus", "");
         String articles = System.getProperty("bench.articles", "");
         int bytes = Integer.getInteger("bench.bytes", profile.bytes());
-        String input = String.format(
-                        Locale.ROOT,
-                        "%s, %.1f MB, one paragraph String a call; MB are 10^6 bytes of UTF-8",
-                        corpus.isEmpty()
-                                ? "made from the seeds by the seeded generator"
-                                : Path.of(corpus).getFileName(),
-                        corpus.isEmpty() ? bytes / 1e6 : Files.size(Path.of(corpus)) / 1e6)
+        String input = (corpus.isEmpty()
+                        ? String.format(Locale.ROOT, "text generated from the seed articles, %.1f MB", bytes / 1e6)
+                        : describe(Path.of(corpus)))
+                + (text == null ? "" : ", and " + describe(text))
+                + ", one paragraph per call; 1 MB is 10^6 bytes of UTF-8"
                 + (articles.isEmpty()
                         ? ""
-                        : "; articles of " + Path.of(articles).getFileName());
+                        : "; articles from " + Path.of(articles).getFileName());
         String title = names.isEmpty() ? "everything" : String.join(", ", names);
         RunInfo run = RunInfo.here(title, Reports.root(), String.join(" ", Profile.JVM_ARGS), profile.text(), input);
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("bench.bytes", Integer.toString(bytes));
         properties.put("bench.corpus", corpus);
         properties.put("bench.articles", articles);
-        return profile.measure(includes, run, true, properties);
+        List<Map<String, String>> variants = new ArrayList<>(List.of(properties));
+        if (text != null) {
+            Map<String, String> own = new LinkedHashMap<>(properties);
+            own.put("bench.corpus", text.toString());
+            own.put(JmhResults.VARIANT, String.valueOf(text.getFileName()));
+            variants.add(own);
+        }
+        return profile.measure(includes, run, true, variants);
     }
 
-    /** {@code tokenizers-scripts-jdk17}: the same run overwrites its older report. */
+    /** Reads the file once before any fork starts, so that a problem with it is reported immediately. */
+    private static String describe(Path file) throws IOException {
+        List<String> paragraphs = BenchText.read(file);
+        return String.format(Locale.ROOT, "%s, %.1f MB", file.getFileName(), BenchText.utf8Bytes(paragraphs) / 1e6);
+    }
+
+    /** Names the report, for example {@code tokenizers-scripts-jdk17}. Repeating a run overwrites its report. */
     private String stem() {
         String what = names.isEmpty() ? "all" : String.join("-", names);
+        if (text != null) {
+            what = names.stream()
+                            .map(name -> name.split("\\.", 2)[0] + "-")
+                            .distinct()
+                            .collect(Collectors.joining())
+                    + String.valueOf(text.getFileName()).replaceFirst("(?<=.)\\..*", "");
+        }
         return what.toLowerCase(Locale.ROOT) + "-jdk" + Runtime.version().feature() + (quick ? "-quick" : "");
     }
 

@@ -15,7 +15,7 @@ import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.JmhResults;
 import org.parasift.bench.report.Label;
 
-/** The benchmarks that JMH's generator has listed, by the names people call them. */
+/** The benchmarks in JMH's generated list, by their command-line names. */
 final class Catalog {
     /** Class by name in lower case. */
     private final Map<String, Class<?>> classes = new TreeMap<>();
@@ -57,7 +57,7 @@ final class Catalog {
             if (group != null) {
                 group.forEach(each -> includes.addAll(includes(List.of(each))));
             } else if (type == null) {
-                throw new BenchException("no benchmark is called " + asked + " (there are " + names() + ")");
+                throw new BenchException("unknown benchmark " + asked + " (available: " + names() + ")");
             } else if (dot < 0) {
                 includes.add("^" + Pattern.quote(type.getName() + "."));
             } else {

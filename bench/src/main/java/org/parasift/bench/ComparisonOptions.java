@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that hold a report against an earlier one. */
+/** The options that compare a report with an earlier one. */
 final class ComparisonOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
@@ -19,13 +19,14 @@ final class ComparisonOptions {
     @Option(
             names = "--against",
             paramLabel = "REPORT.json",
-            description = "Print the change since an earlier report; exit 1 if ours has become slower than --factor.")
+            description = "Compare with an earlier speed report, and exit with 1 if Parasift is slower by more than"
+                    + " --factor.")
     private @Nullable Path against;
 
     @Option(
             names = "--factor",
             paramLabel = "F",
-            description = "How many times slower is a failure. Default: ${DEFAULT-VALUE}.")
+            description = "Slowdown that counts as a regression. Default: ${DEFAULT-VALUE}.")
     private double factor = 1.2;
 
     /** Refuses a factor by which a run could fail that is as fast as the earlier one. */
@@ -52,12 +53,12 @@ final class ComparisonOptions {
         }
         Comparison comparison = Comparison.of(before, now);
         out.println();
-        out.println("against " + before.run().title() + ", " + before.run().date() + ", commit "
-                + before.run().commit());
+        out.println("compared with " + before.run().title() + ", "
+                + before.run().date() + ", commit " + before.run().commit());
         out.print(comparison.text(factor));
         int slower = comparison.slowerThan(factor).size();
         if (slower > 0) {
-            out.println(slower + " slower by more than " + factor + " times");
+            out.println("regressions (more than " + factor + " times slower): " + slower);
         }
         out.flush();
         return slower > 0 || comparison.changes().isEmpty() ? 1 : 0;

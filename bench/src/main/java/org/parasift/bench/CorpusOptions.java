@@ -5,18 +5,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Options for generated articles: how many, and which. */
+/** The size and seed of a generated corpus. */
 final class CorpusOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--mb", paramLabel = "N", description = "Size of the corpus in MB. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--mb", paramLabel = "N", description = "Corpus size in MB. Default: ${DEFAULT-VALUE}.")
     private int megabytes = 1000;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            description = "Other articles for another number. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
     long bytes() {

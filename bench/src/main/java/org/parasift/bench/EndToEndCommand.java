@@ -13,6 +13,7 @@ import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -20,13 +21,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Measures whole programs. */
+/** Measures the speed of whole programs. */
 @Command(
         name = "endtoend",
-        description =
-                "Runs whole programs, same file in, labels out: parasift classify, fasttext predict (if installed),"
-                        + " and Tribuo's text pipeline. They take turns; medians and ranges of time, peak memory, share of right"
-                        + " labels.",
+        description = "Times training and prediction as whole programs: Parasift, fastText (if installed) and "
+                + "Tribuo. Also reports peak memory and accuracy.",
         sortOptions = false,
         footer = {
             "",
@@ -42,116 +41,132 @@ final class EndToEndCommand implements Callable<Integer> {
     @Option(
             names = "--data",
             paramLabel = "TRAIN.csv",
-            description = "Labelled rows to train on. Default: generated from the seeds.")
+            description = "Training data. Default: text generated from the seed articles.")
     private @Nullable Path data;
 
-    @Option(names = "--test", paramLabel = "TEST.csv", description = "Rows to label. Default: those trained on.")
+    @Option(names = "--test", paramLabel = "TEST.csv", description = "Texts to classify. Default: the training data.")
     private @Nullable Path test;
-
-    @Option(names = "--label-column", paramLabel = "NAME", description = "Default: label.")
-    private String labelColumn = "label";
-
-    @Option(names = "--text-column", paramLabel = "NAME", description = "Default: text.")
-    private String textColumn = "text";
-
-    @Option(
-            names = "--pieces",
-            paramLabel = "N",
-            description = "Cut the texts of these files into pieces of at most N characters. Default: whole texts.")
-    private int pieces = Integer.MAX_VALUE;
-
-    @Option(names = "--trainer", paramLabel = "TRAINER", description = "Of parasift train. Default: ${DEFAULT-VALUE}.")
-    private String trainer = "logistic";
-
-    @Option(
-            names = "--fasttext",
-            paramLabel = "SETTINGS",
-            description = "One more system, fasttext-own: fasttext supervised with these, as '-lr 1 -epoch 25'.")
-    private @Nullable String fastText;
 
     @Option(
             names = "--systems",
             paramLabel = "NAME",
             split = ",",
-            description =
-                    "Only these: parasift, parasift2, fasttext, fasttext-default, fasttext-small, fasttext-quantized,"
-                            + " fasttext-own, tribuo, tribuo-words."
-                            + " Default: all that are installed.")
+            description = "Systems to run: parasift, parasift2, fasttext, fasttext-default, fasttext-small, "
+                    + "fasttext-quantized, fasttext-own, tribuo, tribuo-words. Default: all that are installed.")
     private List<String> systems = List.of();
 
-    @Option(
-            names = "--mb",
-            paramLabel = "N",
-            description = "The texts are repeated until the file has N MB. Default: ${DEFAULT-VALUE}.")
-    private int megabytes = 50;
-
-    @Option(
-            names = "--runs",
-            paramLabel = "N",
-            description = "How often each program labels the file. Default: ${DEFAULT-VALUE}.")
-    private int runs = 5;
-
-    @Option(
-            names = "--train-mb",
-            paramLabel = "N",
-            description = "The rows to train on are repeated until they have N MB. Default: each row once.")
-    private int trainMegabytes;
-
-    @Option(
-            names = "--trainings",
-            paramLabel = "N",
-            description = "How often each program trains. Default: ${DEFAULT-VALUE}.")
-    private int trainings = 1;
+    @Option(names = "--out", paramLabel = "DIR", description = "Output folder. Default: bench/reports.")
+    private @Nullable Path out;
 
     @Mixin
     private ComparisonOptions comparison = new ComparisonOptions();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where reports go. Default: bench/reports.")
-    private @Nullable Path out;
+    @ArgGroup(validate = false, heading = "%nWorkload:%n")
+    private Workload workload = new Workload();
+
+    @ArgGroup(validate = false, heading = "%nInput format:%n")
+    private Layout layout = new Layout();
+
+    @ArgGroup(validate = false, heading = "%nTraining:%n")
+    private Training training = new Training();
+
+    private static final class Workload {
+        @Option(
+                names = "--mb",
+                paramLabel = "N",
+                description = "Repeat the texts to classify until they reach N MB. Default: ${DEFAULT-VALUE}.")
+        private int megabytes = 50;
+
+        @Option(
+                names = "--runs",
+                paramLabel = "N",
+                description = "Prediction runs per system. Default: ${DEFAULT-VALUE}.")
+        private int runs = 5;
+
+        @Option(
+                names = "--train-mb",
+                paramLabel = "N",
+                description = "Repeat the training rows until they reach N MB. Default: no repetition.")
+        private int trainMegabytes;
+
+        @Option(
+                names = "--trainings",
+                paramLabel = "N",
+                description = "Training runs per system. Default: ${DEFAULT-VALUE}.")
+        private int trainings = 1;
+    }
+
+    private static final class Layout {
+        @Option(names = "--label-column", paramLabel = "NAME", description = "Label column. Default: ${DEFAULT-VALUE}.")
+        private String labelColumn = "label";
+
+        @Option(names = "--text-column", paramLabel = "NAME", description = "Text column. Default: ${DEFAULT-VALUE}.")
+        private String textColumn = "text";
+
+        @Option(
+                names = "--pieces",
+                paramLabel = "N",
+                description = "Split texts into pieces of at most N characters. Default: whole texts.")
+        private int pieces = Integer.MAX_VALUE;
+    }
+
+    private static final class Training {
+        @Option(
+                names = "--trainer",
+                paramLabel = "TRAINER",
+                description = "Trainer for parasift train. Default: ${DEFAULT-VALUE}.")
+        private String trainer = "logistic";
+
+        @Option(
+                names = "--fasttext",
+                paramLabel = "SETTINGS",
+                description = "Add the system fasttext-own with these settings, such as '-lr 1 -epoch 25'.")
+        private @Nullable String fastText;
+    }
 
     @Override
     public Integer call() throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
         comparison.requireFactorOfOne();
-        if (megabytes < 1 || runs < 1 || trainings < 1 || pieces < 1) {
+        if (workload.megabytes < 1 || workload.runs < 1 || workload.trainings < 1 || layout.pieces < 1) {
             throw new ParameterException(
                     spec.commandLine(), "--mb, --runs, --trainings and --pieces: expected at least 1");
         }
         Report before = comparison.earlier();
         List<LabelledText> rows = data == null ? LabelledText.generated(10_000_000) : read(data);
-        List<LabelledText> train = LabelledText.repeated(rows, trainMegabytes * 1_000_000L);
+        List<LabelledText> train = LabelledText.repeated(rows, workload.trainMegabytes * 1_000_000L);
         List<LabelledText> texts = test == null ? rows : read(test);
         String input = String.format(
                 Locale.ROOT,
-                "trained on %s (%d rows in random order, %.0f MB%s); labelled %s, repeated to %d MB",
-                data == null ? "texts generated from the seeds" : name(data),
+                "trained on %s (%d rows in random order, %.0f MB%s); classified %s, repeated to %d MB",
+                data == null ? "texts generated from the seed articles" : name(data),
                 train.size(),
                 LabelledText.utf8Bytes(train) / 1e6,
-                pieces < Integer.MAX_VALUE ? ", pieces of at most " + pieces + " characters" : "",
+                layout.pieces < Integer.MAX_VALUE ? ", pieces of at most " + layout.pieces + " characters" : "",
                 test == null ? "the same rows" : name(test),
-                megabytes);
+                workload.megabytes);
         RunInfo info = RunInfo.here(
                 "whole programs" + (data == null ? "" : ", " + name(data)),
                 Reports.root(),
-                "as the launcher sets them; PARASIFT_JAVA_OPTS="
-                        + System.getenv().getOrDefault("PARASIFT_JAVA_OPTS", ""),
-                "whole processes in turn, " + trainings + " of training and " + runs + " of labelling each; trainer "
-                        + trainer,
+                "launcher defaults; PARASIFT_JAVA_OPTS=" + System.getenv().getOrDefault("PARASIFT_JAVA_OPTS", ""),
+                "interleaved processes; runs per system: " + workload.trainings + " training, " + workload.runs
+                        + " prediction; trainer " + training.trainer,
                 input);
-        EndToEnd all = EndToEnd.here(train, texts, megabytes * 1_000_000L, runs, Reports.root(), trainer);
-        Report report = (fastText == null ? all : all.andFastText(fastText))
+        EndToEnd all = EndToEnd.here(
+                train, texts, workload.megabytes * 1_000_000L, workload.runs, Reports.root(), training.trainer);
+        Report report = (training.fastText == null ? all : all.andFastText(training.fastText))
                 .only(systems)
-                .run(info, trainings, spec.commandLine().getErr()::println);
+                .run(info, workload.trainings, spec.commandLine().getErr()::println);
         String stem = "endtoend" + (data == null ? "" : "-" + name(data).replaceFirst("\\.csv$", ""));
         Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal);
         return comparison.compare(before, report, terminal);
     }
 
     private List<LabelledText> read(Path file) throws IOException {
-        CsvColumns columns = CsvColumns.USUAL.withLabel(labelColumn).withText(textColumn);
+        CsvColumns columns = CsvColumns.USUAL.withLabel(layout.labelColumn).withText(layout.textColumn);
         return CorpusReader.readCsv(file, columns).counted().stream()
                 .map(example -> new LabelledText(example.label(), example.text()))
-                .flatMap(text -> text.pieces(pieces).stream())
+                .flatMap(text -> text.pieces(layout.pieces).stream())
                 .toList();
     }
 

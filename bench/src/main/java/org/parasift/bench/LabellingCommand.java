@@ -17,12 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures what the order is worth in which articles are labelled. */
+/** Measures the benefit of the suggested labelling order. */
 @Command(
         name = "labelling",
-        description =
-                "Adapts a model to articles that parasift label would choose, and to as many drawn at random, the labels of"
-                        + " articles-dev.csv playing the person. Prints and writes labelling.md and labelling.json.",
+        description = "Compares the article order of parasift label with a random order, by adapting a model to"
+                + " the labels in articles-dev.csv.",
         sortOptions = false,
         footer = {
             "",
@@ -37,15 +36,14 @@ final class LabellingCommand implements Callable<Integer> {
     @Option(
             names = "--model",
             paramLabel = "FILE",
-            description =
-                    "A model that has seen nothing of these sites. It takes some ten minutes to make; where this file is"
-                            + " missing, it is written for the next run.")
+            description = "A model trained without these sites. If the file is missing, the model is trained (about"
+                    + " ten minutes) and saved there.")
     private @Nullable Path model;
 
     @Option(
             names = "--splits",
             paramLabel = "N",
-            description = "How often the articles are divided anew. Default: ${DEFAULT-VALUE}.")
+            description = "Number of random train/test splits. Default: ${DEFAULT-VALUE}.")
     private int splits = 10;
 
     @Override
@@ -62,7 +60,7 @@ final class LabellingCommand implements Callable<Integer> {
             return ModelFile.read(model);
         }
         XGBoostLibrary.require();
-        options.say("a model that has seen nothing of these sites");
+        options.say("training a model without these sites");
         Model made = run.unseen(LabelFiles.in(Reports.root().resolve("labels")));
         if (model != null) {
             AtomicFile.write(model, file -> ModelFile.write(made, file));

@@ -6,7 +6,7 @@ import org.parasift.bench.report.BenchException;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine;
 
-/** Starts {@code parasift bench}. Exit codes: 0 done, 1 slower than asked for, bad input or I/O, 2 wrong usage. */
+/** Starts {@code parasift bench}. Exit codes: 0 success; 1 regression, invalid input or I/O error; 2 usage error. */
 public final class Main {
     private Main() {}
 
@@ -20,8 +20,9 @@ public final class Main {
     }
 
     static CommandLine commandLine() {
-        return new CommandLine(new BenchCommand())
-                .setParameterExceptionHandler((e, args) -> {
+        CommandLine bench = new CommandLine(new BenchCommand());
+        headings(bench);
+        return bench.setParameterExceptionHandler((e, args) -> {
                     CommandLine line = e.getCommandLine();
                     String name = line.getCommandSpec().qualifiedName();
                     line.getErr().println(name + ": " + e.getMessage() + "; " + name + " --help shows the usage");
@@ -38,6 +39,17 @@ public final class Main {
                     }
                     throw e;
                 });
+    }
+
+    private static void headings(CommandLine command) {
+        command.getCommandSpec()
+                .usageMessage()
+                .abbreviateSynopsis(true)
+                .descriptionHeading("%n")
+                .parameterListHeading("%nParameters:%n")
+                .optionListHeading("%nOptions:%n")
+                .commandListHeading("%nCommands:%n");
+        command.getSubcommands().values().forEach(Main::headings);
     }
 
     private static String message(Exception e) {

@@ -30,18 +30,18 @@ import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.text.BenchText;
 
 /**
- * The length and number of a benchmark's runs, and how JMH is run.
+ * The length and number of JMH runs.
  *
- * <p>The heap is fixed and touched before the run and the collector is a plain one: without that, errors of tokenizer
- * benchmarks reached 50 to 290 %. Five forks, because one virtual machine differs from the next by how it happened to
- * compile; few iterations, because inside one they differ little. Benchmarks take turns, fork by fork: the speed of a
- * shared machine drifts by a third within minutes, and that has to hit all of them alike.
+ * <p>The heap is fixed and pre-touched and the collector is a simple one, because tokenizer benchmarks otherwise have
+ * errors of 50% to 290%. JIT compilation differs more between forks than between iterations, so there are five forks
+ * and few iterations. Forks are interleaved across benchmarks, because the speed of a shared machine can drift by a
+ * third within minutes.
  *
- * @param forks virtual machines a benchmark
- * @param warmups iterations thrown away, each {@code millis} long
- * @param iterations iterations kept
- * @param millis of one iteration
- * @param bytes of text read a call
+ * @param forks JVMs per benchmark
+ * @param warmups discarded iterations
+ * @param iterations measured iterations
+ * @param millis the length of one iteration
+ * @param bytes the amount of text read per call
  */
 record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     static final List<String> JVM_ARGS = List.of(
@@ -52,10 +52,10 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
             "-XX:+AlwaysPreTouch",
             "-Dfile.encoding=UTF-8");
 
-    /** For reports that are kept. */
+    /** The profile of published reports. */
     static final Profile FULL = new Profile(5, 2, 3, 1000, BenchText.STANDARD_BYTES);
 
-    /** A smoke test; its figures mean little. */
+    /** A smoke test whose results are not meaningful. */
     static final Profile QUICK = new Profile(1, 2, 3, 300, 2_000_000);
 
     Profile withForks(int number) {
@@ -67,7 +67,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                 Locale.ROOT,
                 "JMH throughput, %d fork%s, %d warm-up and %d measured iterations of %s s each, one thread",
                 forks,
-                forks == 1 ? "" : "s in turns",
+                forks == 1 ? "" : "s (interleaved)",
                 warmups,
                 iterations,
                 millis % 1000 == 0 ? Integer.toString(millis / 1000) : Double.toString(millis / 1000.0));
@@ -76,19 +76,18 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     /**
      * Runs benchmarks and makes a report of them.
      *
-     * @param includes patterns of what to run, as JMH takes them
+     * @param includes JMH include patterns
      * @param talk whether JMH reports its iterations on standard output
-     * @param properties system properties of the measured virtual machines; those with an empty value are left out
+     * @param properties system properties of the forks; empty values are omitted
      */
     Report measure(List<String> includes, RunInfo run, boolean talk, Map<String, String> properties)
             throws IOException {
-        List<String> jvmArgs = new ArrayList<>(JVM_ARGS);
-        jvmArgs.add("-Dsun.misc.unsafe.memory.access=allow"); // JMH uses Unsafe
-        properties.forEach((name, value) -> {
-            if (!value.isEmpty()) {
-                jvmArgs.add("-D" + name + "=" + value);
-            }
-        });
+        return measure(includes, run, talk, List.of(properties));
+    }
+
+    /** Runs every benchmark once for each set of system properties. */
+    Report measure(List<String> includes, RunInfo run, boolean talk, List<Map<String, String>> variants)
+            throws IOException {
         Path result = Files.createTempFile("parasift-bench", ".json");
         try {
             ChainedOptionsBuilder options = new OptionsBuilder()
@@ -100,13 +99,12 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                     .measurementIterations(iterations)
                     .measurementTime(TimeValue.milliseconds(millis))
                     .threads(1)
-                    .jvmArgs(jvmArgs.toArray(new String[0]))
                     .addProfiler(GCProfiler.class)
                     .verbosity(talk ? VerboseMode.NORMAL : VerboseMode.SILENT)
                     .shouldFailOnError(true);
             includes.forEach(options::include);
             ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())
-                    .writeOut(inTurns(options.build()));
+                    .writeOut(interleaved(options.build(), variants));
             return JmhResults.report(run, result);
         } catch (RunnerException e) {
             throw new BenchException("the run failed: " + e.getMessage(), e);
@@ -115,18 +113,35 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
         }
     }
 
-    /** Runs one fork of every benchmark, then the next of each, and puts the forks of a benchmark together. */
-    private List<RunResult> inTurns(Options oneFork) throws RunnerException {
+    /** Runs one fork of every benchmark and variant in each round, then merges the forks. */
+    private List<RunResult> interleaved(Options oneFork, List<Map<String, String>> variants) throws RunnerException {
         Map<String, List<BenchmarkResult>> byBenchmark = new LinkedHashMap<>();
         for (int fork = 0; fork < forks; fork++) {
-            for (RunResult run : new Runner(oneFork).run()) {
-                byBenchmark
-                        .computeIfAbsent(run.getParams().id(), first -> new ArrayList<>())
-                        .addAll(run.getBenchmarkResults());
+            for (Map<String, String> properties : variants) {
+                Options options = new OptionsBuilder()
+                        .parent(oneFork)
+                        .jvmArgs(jvmArgs(properties))
+                        .build();
+                for (RunResult run : new Runner(options).run()) {
+                    byBenchmark
+                            .computeIfAbsent(run.getParams().id() + properties, first -> new ArrayList<>())
+                            .addAll(run.getBenchmarkResults());
+                }
             }
         }
         return byBenchmark.values().stream()
                 .map(all -> new RunResult(all.get(0).getParams(), all))
                 .toList();
+    }
+
+    private static String[] jvmArgs(Map<String, String> properties) {
+        List<String> arguments = new ArrayList<>(JVM_ARGS);
+        arguments.add("-Dsun.misc.unsafe.memory.access=allow"); // JMH uses Unsafe
+        properties.forEach((name, value) -> {
+            if (!value.isEmpty()) {
+                arguments.add("-D" + name + "=" + value);
+            }
+        });
+        return arguments.toArray(new String[0]);
     }
 }

@@ -14,21 +14,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options of the verbs that measure how right models are. */
+/** The options shared by the commands that measure model quality. */
 final class ScoreOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--data", paramLabel = "DIR", required = true, description = "The folder of the data.")
+    @Option(names = "--data", paramLabel = "DIR", required = true, description = "Folder with the datasets.")
     private Path data = Path.of("");
 
-    @Option(names = "--quick", description = "As little as possible of everything: a smoke test, not a result.")
+    @Option(names = "--quick", description = "Run a minimal smoke test. Its results are not meaningful.")
     private boolean quick;
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where the report goes. Default: bench/reports, with --quick bench/target/reports.")
+            description = "Output folder. Default: bench/reports, or bench/target/reports with --quick.")
     private @Nullable Path out;
 
     /** The folder of the data, in which some files must be. */
@@ -38,7 +38,7 @@ final class ScoreOptions {
         }
         for (String file : files) {
             if (!Files.isRegularFile(data.resolve(file))) {
-                throw new ParameterException(spec.commandLine(), "--data " + data + ": there is no " + file + " in it");
+                throw new ParameterException(spec.commandLine(), "--data " + data + ": " + file + " is missing");
             }
         }
         return data;

@@ -17,12 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Measures how fast corpora are judged on Apache Spark. */
+/** Measures throughput on Apache Spark. */
 @Command(
         name = "spark",
-        description =
-                "Judges the same generated articles with parasift classify and parasift spark, whole programs, and a tenth"
-                        + " of them, too. Prints and writes spark.md and spark.json.",
+        description = "Times parasift classify and parasift spark on a generated corpus and on a tenth of it.",
         sortOptions = false,
         footer = {
             "",
@@ -39,13 +37,13 @@ final class SparkCommand implements Callable<Integer> {
             arity = "0..*",
             defaultValue = "classify local[1] local[2]",
             split = " ",
-            description = "classify, or the cores that Spark is given. Default: ${DEFAULT-VALUE}.")
+            description = "classify, or a Spark master. Default: ${DEFAULT-VALUE}.")
     private List<String> programs = List.of();
 
     @Mixin
     private CorpusOptions corpus = new CorpusOptions();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the report goes. Default: bench/reports.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output folder. Default: bench/reports.")
     private @Nullable Path out;
 
     @Override

@@ -27,13 +27,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Tribuo's text pipeline as programs, so that {@code endtoend} can measure it from outside as it measures the others. */
+/** Wraps Tribuo's text pipeline as commands, so that {@code endtoend} can time it like the other programs. */
 final class TribuoCommands {
     private TribuoCommands() {}
 
-    /** What both programs have to be told alike. */
+    /** The options that training and prediction must share. */
     static final class Features {
-        @Option(names = "--words-alone", description = "No word pairs.")
+        @Option(names = "--words-alone", description = "Use unigrams only.")
         private boolean wordsAlone;
 
         TribuoPipeline pipeline() {
@@ -44,13 +44,13 @@ final class TribuoCommands {
     /** Trains on labelled rows and writes a model file. */
     @Command(name = "tribuo-train", hidden = true, description = "Trains Tribuo's text pipeline, for endtoend.")
     static final class Train implements Callable<Integer> {
-        @Option(names = "--trainer", description = "logistic or liblinear, as Tribuo sets them.")
+        @Option(names = "--trainer", description = "logistic or liblinear, with Tribuo's defaults.")
         private String trainer = "logistic";
 
-        @Option(names = "--cost", description = "Of liblinear.")
+        @Option(names = "--cost", description = "LibLinear cost parameter.")
         private double cost = 1;
 
-        @Option(names = "--idf", description = "Weighs features by their inverse document frequency.")
+        @Option(names = "--idf", description = "Weight features by inverse document frequency.")
         private boolean idf;
 
         @Parameters(paramLabel = "TRAIN.csv")
@@ -80,7 +80,10 @@ final class TribuoCommands {
     }
 
     /** Prints a label for each line of a file. */
-    @Command(name = "tribuo-predict", hidden = true, description = "Labels texts by Tribuo's model, for endtoend.")
+    @Command(
+            name = "tribuo-predict",
+            hidden = true,
+            description = "Classifies texts with a Tribuo model, for endtoend.")
     static final class Predict implements Callable<Integer> {
         @Spec
         private CommandSpec spec = CommandSpec.create();

@@ -31,6 +31,7 @@ class MainTest {
                 "--factor 0.5",
                 "--factor x",
                 "--forks 0",
+                "scripts --text news.txt",
                 "render",
                 "--against"
             })
@@ -67,7 +68,7 @@ class MainTest {
         assertThat(out.toString())
                 .contains("model\n")
                 .contains("token\n")
-                .contains("tokenizers     How fast do the tokenizers");
+                .contains("tokenizers     How fast are JVM tokenizers");
     }
 
     /** Benchmarks take minutes or hours, so only the words of these commands are tried. */
@@ -111,6 +112,14 @@ class MainTest {
         String missing = folder.resolve("none.json").toString();
         assertThat(run("tokenizers", "--against", missing)).isEqualTo(1);
         assertThat(err.toString()).contains("none.json: no such file");
+    }
+
+    @Test
+    void unusableTextFileIsReportedBeforeAnyFork(@TempDir Path folder) throws Exception {
+        Path blank = Files.writeString(folder.resolve("blank.txt"), " \n\n");
+        assertThat(run("--text", blank.toString())).isEqualTo(1);
+        assertThat(run("--text", folder.resolve("none.txt").toString())).isEqualTo(1);
+        assertThat(err.toString()).contains("blank.txt: contains no text", "none.txt: no such file");
     }
 
     @Test

@@ -20,8 +20,7 @@ import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.train.eval.Binomial;
 
 /**
- * Trains all competitors on the training part of each set of texts, {@code NAME-train.csv}, and counts right labels on
- * the test part, {@code NAME-test.csv}.
+ * Trains every system on {@code NAME-train.csv} and measures its accuracy on {@code NAME-test.csv}, for each dataset.
  */
 public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> competitors) {
     private static final String GRID = "liblinear(loss=svm,cost=0.3|1|3|10)";
@@ -52,7 +51,7 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
     }
 
     /**
-     * Ours and the peers that can be run here.
+     * Selects Parasift and the baselines that are installed.
      *
      * @param quick one setting each
      * @param jar of the benchmarks, to run Tribuo as a program
@@ -62,9 +61,9 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
         Path launcher = root.resolve("parasift").toAbsolutePath();
         all.add(new TunedCompetitor.Parasift(launcher, quick ? "liblinear(loss=svm,cost=1)" : GRID, COMPACT));
         if (Programs.isInstalled("fasttext")) {
-            all.add(new Peer("fastText, usual", Competitor::fastText, TextForm.FASTTEXT, List.of("")));
+            all.add(new Peer("fastText, default", Competitor::fastText, TextForm.FASTTEXT, List.of("")));
             all.add(new Peer(
-                    "fastText, best",
+                    "fastText, tuned",
                     Competitor::fastText,
                     TextForm.FASTTEXT,
                     quick ? FASTTEXT.subList(0, 1) : FASTTEXT));
@@ -74,7 +73,7 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
             for (String trainer : List.of("logistic", "liblinear")) {
                 all.add(new Peer("Tribuo, " + trainer, tribuo, TextForm.UNCHANGED, List.of("--trainer " + trainer)));
             }
-            all.add(new Peer("Tribuo, best", tribuo, TextForm.LOWER_CASE, quick ? TRIBUO.subList(0, 1) : TRIBUO));
+            all.add(new Peer("Tribuo, tuned", tribuo, TextForm.LOWER_CASE, quick ? TRIBUO.subList(0, 1) : TRIBUO));
         }
         return new AccuracyRun(data, sets, all);
     }
@@ -82,7 +81,7 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
     /**
      * Runs all competitors, one after the other.
      *
-     * @param say is told what is going on
+     * @param say receives progress messages
      * @throws IOException if the data cannot be read or a program fails
      */
     public ScoreReport run(Consumer<String> say) throws IOException {
@@ -111,16 +110,14 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
                     set,
                     String.format(
                             Locale.ROOT,
-                            "%,d rows to learn from, %,d to answer.",
+                            "%,d training rows and %,d test rows.",
                             texts.train().counted().size(),
                             asked),
                     "who | accuracy | points lost | CPU s | model MB | settings | chosen",
                     rows));
         }
-        String input =
-                "settings are chosen on training rows only, which peers get in random order; intervals of 95 % by Clopper and Pearson; CPU s: of training,"
-                        + " what was tried to choose settings included; points lost against the model with all features in floats";
-        return new ScoreReport("accuracy", "How often words tell the label", tables, hashes, input);
+        String input = "settings were selected on training rows only; baselines received the rows in random " + "order";
+        return new ScoreReport("accuracy", "Text classification accuracy", tables, hashes, input);
     }
 
     static List<Object> row(TunedCompetitor.Result result, TunedCompetitor.Result whole, int rows) {

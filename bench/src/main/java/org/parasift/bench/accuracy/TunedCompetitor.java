@@ -59,7 +59,7 @@ sealed interface TunedCompetitor {
             results.add(new Result(
                     name(),
                     settings + "; " + model.manifest().getOrDefault("calibration", ""),
-                    grid + " on all folds of the training rows",
+                    grid + " by cross-validation on the training rows",
                     right(model, texts.test().counted()),
                     run.cpuSeconds(),
                     Files.size(file)));
@@ -69,8 +69,8 @@ sealed interface TunedCompetitor {
                 ModelFile.write(small, smallFile);
                 results.add(new Result(
                         name() + " --compact " + features,
-                        "the same",
-                        "given",
+                        "as above",
+                        "fixed",
                         right(small, texts.test().counted()),
                         run.cpuSeconds(),
                         Files.size(smallFile)));
@@ -90,7 +90,7 @@ sealed interface TunedCompetitor {
     enum TextForm {
         UNCHANGED("texts unchanged"),
         LOWER_CASE("lower case"),
-        FASTTEXT("lower case, punctuation apart");
+        FASTTEXT("lower case, punctuation split off");
 
         private final String description;
 
@@ -130,7 +130,7 @@ sealed interface TunedCompetitor {
                     seconds += answers.cpuSeconds;
                     say.accept(String.format(
                             Locale.ROOT,
-                            "%s: %s %s: %.4f of the fifth held out",
+                            "%s: %s %s: validation accuracy %.4f",
                             texts.name(),
                             name,
                             settings,
@@ -145,8 +145,8 @@ sealed interface TunedCompetitor {
                     ask(best, folder, texts.train().counted(), texts.test().counted());
             return List.of(new Result(
                     name,
-                    (best.isEmpty() ? "its defaults" : best) + "; " + form.description,
-                    grid.size() > 1 ? grid.size() + " settings on a fifth of the training rows" : "nothing chosen",
+                    (best.isEmpty() ? "defaults" : best) + "; " + form.description,
+                    grid.size() > 1 ? grid.size() + " settings, validated on a fifth of the training rows" : "none",
                     answers.right,
                     seconds + answers.cpuSeconds,
                     answers.modelBytes));

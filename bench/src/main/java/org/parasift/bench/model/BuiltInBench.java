@@ -20,7 +20,7 @@ import org.parasift.text.Article;
  * goes into the columns that its trees read.
  */
 @State(Scope.Thread)
-@Label(value = "How fast does the built-in model sort the paragraphs of articles?", items = "tokens")
+@Label(value = "How fast does the built-in model classify paragraphs?", items = "tokens")
 public class BuiltInBench {
     private static final int READINGS = 6;
 
@@ -65,7 +65,7 @@ public class BuiltInBench {
 
     /** The number of paragraphs that are called spam, a Verdict each. */
     @Benchmark
-    @Label(value = "Parasift classify, verdicts", ours = true)
+    @Label(value = "Parasift classify", ours = true)
     public long parasiftVerdicts(Counters work) {
         long spam = 0;
         for (Article article : articles) {
@@ -79,7 +79,7 @@ public class BuiltInBench {
 
     /** The columns alone; the number of those of all paragraphs that are not 0. */
     @Benchmark
-    @Label(value = "Parasift, columns without trees", ours = true)
+    @Label(value = "Parasift, feature extraction only", ours = true)
     public long parasiftColumns(Counters work) {
         long filled = 0;
         for (Article article : articles) {

@@ -17,7 +17,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /** What does it cost to come from a text of 1.3 kB to its words and word pairs? The features of all texts are counted. */
 @State(Scope.Thread)
-@Label(value = "What does it cost to come from a text to its words and word pairs?", items = "texts")
+@Label(value = "How fast are unigrams and bigrams extracted?", items = "texts")
 public class ExtractBench {
     private final List<LabelledText> texts = LabelledText.generatedUpTo(4_000_000);
     private final long bytes = LabelledText.utf8Bytes(texts);
@@ -40,7 +40,7 @@ public class ExtractBench {
 
     /** Tribuo's pipeline over our tokens: the same features as Strings, sorted. */
     @Benchmark
-    @Label("Tribuo, our tokens")
+    @Label("Tribuo, Parasift tokenizer")
     public long tribuo(Counters work) {
         return sum(work, text -> tribuo.extract(text).size());
     }

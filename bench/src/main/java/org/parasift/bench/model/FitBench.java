@@ -24,7 +24,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * LibLinear there and by coordinate descent of our own here, to the same answer.
  */
 @State(Scope.Thread)
-@Label(value = "How long from labelled texts to a model, by the same trainer?", items = "texts")
+@Label(value = "How fast is a model trained, given the same algorithm?", items = "texts")
 public class FitBench {
     /** As {@code parasift train --trainer} reads it. */
     @Param({"logistic", "liblinear(loss=logistic)", "liblinear(loss=svm)"})
@@ -45,7 +45,7 @@ public class FitBench {
 
     /** Tribuo's pipeline over our tokens: the same features. */
     @Benchmark
-    @Label("Tribuo, our tokens")
+    @Label("Tribuo, Parasift tokenizer")
     public long tribuo(Counters work) {
         return tribuo(new ParasiftTokenizer(), work);
     }

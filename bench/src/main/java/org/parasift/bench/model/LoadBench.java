@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 
 /** How long does it take to load the same weights, ours and Tribuo's? From a file in the folder for temporary files. */
 @State(Scope.Thread)
-@Label(value = "How often in a second can a model be loaded?", items = "models")
+@Label(value = "How fast is a model loaded?", items = "models")
 public class LoadBench {
     private Path ours = Path.of("");
     private Path tribuos = Path.of("");

@@ -40,7 +40,8 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
             int column = trained.getFeatureIDMap().getID(feature.getName());
             Long known = keys.get(feature.getName());
             if (known == null) {
-                throw new IllegalStateException("Tribuo's feature " + feature.getName() + " is none of ours");
+                throw new IllegalStateException(
+                        "Tribuo's feature " + feature.getName() + " has no Parasift equivalent");
             }
             key[column] = known;
             for (int l = 0; l < id.length; l++) {

@@ -15,7 +15,7 @@ import org.parasift.classify.ModelFile;
 
 /** How long does it take to save the same weights, ours and Tribuo's? To a file in the folder for temporary files. */
 @State(Scope.Thread)
-@Label(value = "How often in a second can a model be saved?", items = "models")
+@Label(value = "How fast is a model saved?", items = "models")
 public class SaveBench {
     private final SameWeights weights = SameWeights.of(LabelledText.generatedUpTo(4_000_000));
     private Path file = Path.of("");

@@ -22,10 +22,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * the run fails.
  */
 @State(Scope.Thread)
-@Label(
-        value = "How fast does a text get its label, with the same weights (the same label for every text and a"
-                + " probability within 1e-5, or the run fails)?",
-        items = "texts")
+@Label(value = "How fast does a linear model classify texts, given the same weights?", items = "texts")
 public class ScoreBench {
     static final double APART = 1e-5;
 
@@ -76,7 +73,7 @@ public class ScoreBench {
 
     /** Tribuo's pipeline over our tokens, the very same features, and its predict. */
     @Benchmark
-    @Label("Tribuo predict, our tokens")
+    @Label("Tribuo predict, Parasift tokenizer")
     public long tribuo(Counters work) {
         return sum(work, text -> probability(weights.tribuo(), text));
     }

@@ -23,7 +23,7 @@ import org.parasift.text.Article;
  * asks for, which sends all of them node by node.
  */
 @State(Scope.Thread)
-@Label(value = "What is it worth to score many rows at once?", items = "rows")
+@Label(value = "How much faster do trees score rows in batches?", items = "rows")
 public class TreesBench {
     private static final int ARTICLES = 500;
 
@@ -57,7 +57,7 @@ public class TreesBench {
 
     /** The rows of an article at once, as the model is scored. */
     @Benchmark
-    @Label(value = "Parasift, the rows of an article at once", ours = true)
+    @Label(value = "Parasift, one batch per article", ours = true)
     public long parasift(Counters work) {
         double sum = 0;
         for (float[][] page : pages) {
@@ -71,7 +71,7 @@ public class TreesBench {
 
     /** Complete trees, as a text alone is scored. */
     @Benchmark
-    @Label("complete trees side by side")
+    @Label("complete trees in parallel")
     public long completeTrees(Counters work) {
         return score(rows, work);
     }
@@ -98,6 +98,6 @@ public class TreesBench {
         return IntStream.range(0, trees.columns().size())
                 .filter(column -> !asked.contains(trees.columns().get(column)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("the built-in trees ask for every column"));
+                .orElseThrow(() -> new IllegalStateException("the built-in trees use every column"));
     }
 }

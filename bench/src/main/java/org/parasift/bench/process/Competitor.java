@@ -96,7 +96,7 @@ public record Competitor(
     public int right(Path printed, List<String> expected) throws IOException {
         List<String> given = Files.readAllLines(printed);
         if (given.size() != expected.size()) {
-            throw new IOException(name + " gave " + given.size() + " labels for " + expected.size() + " texts");
+            throw new IOException(name + " returned " + given.size() + " labels for " + expected.size() + " texts");
         }
         int right = 0;
         for (int i = 0; i < given.size(); i++) {
@@ -112,7 +112,7 @@ public record Competitor(
         return new Competitor(
                 threads == 1 ? "parasift" : "parasift" + threads,
                 threads == 1 ? "parasift classify" : "parasift classify --threads " + threads,
-                "parasift train, scores on held-out folds included",
+                "parasift train, including cross-validation",
                 true,
                 threads == 1,
                 model,
@@ -230,7 +230,7 @@ public record Competitor(
         all.add(parasift(launcher, trainer, 2));
         if (Programs.isInstalled("fasttext")) {
             all.add(fastText(FASTTEXT_SETTINGS));
-            all.add(fastText("fasttext-default", ", words alone", List.of("-thread", CORES)));
+            all.add(fastText("fasttext-default", ", unigrams only", List.of("-thread", CORES)));
             all.add(fastText("fasttext-small", ", small model", command(FASTTEXT_SETTINGS, FASTTEXT_SMALL)));
             all.add(quantizedFastText(FASTTEXT_SETTINGS));
         }
@@ -240,7 +240,7 @@ public record Competitor(
             all.add(tribuo(
                     jar.toAbsolutePath(),
                     "tribuo-words",
-                    ", words alone",
+                    ", unigrams only",
                     List.of("--trainer", "logistic", TRIBUO_WORDS)));
         }
         return all;

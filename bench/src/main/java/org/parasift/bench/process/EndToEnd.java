@@ -53,7 +53,7 @@ public record EndToEnd(
                 .filter(system -> names.isEmpty() || names.contains(system.name()))
                 .toList();
         if (some.size() < names.size()) {
-            throw new BenchException(String.join(", ", names) + ": not all of them are here (expected some of "
+            throw new BenchException(String.join(", ", names) + ": unknown or not installed (available: "
                     + competitors.stream().map(Competitor::name).collect(Collectors.joining(", ")) + ")");
         }
         return new EndToEnd(train, test, bytes, pairs, some);
@@ -68,7 +68,7 @@ public record EndToEnd(
      * Trains, labels, and measures.
      *
      * @param trainings how often each trains
-     * @param say is told what is going on
+     * @param say receives progress messages
      * @throws IOException if a program fails or does not give one label a text
      */
     public Report run(RunInfo info, int trainings, Consumer<String> say) throws IOException {
@@ -100,7 +100,7 @@ public record EndToEnd(
         for (Competitor competitor : training) {
             measurements.add(measurement(
                     "EndToEnd train",
-                    "How long from a file of labelled rows to a model file?",
+                    "How fast is training, from labelled file to model file?",
                     competitor.name(),
                     competitor.ours(),
                     competitor.trainLabel(),
@@ -113,7 +113,7 @@ public record EndToEnd(
         Map<String, Integer> right = new HashMap<>();
         for (int pair = 1; pair <= pairs; pair++) {
             for (Competitor competitor : competitors) {
-                say.accept(competitor.name() + ": label, " + pair + " of " + pairs);
+                say.accept(competitor.name() + ": predict, " + pair + " of " + pairs);
                 Path printed = folder.resolve("printed");
                 ProcessRun run = ProcessRun.of(competitor.predict().apply(inputs), printed);
                 note(raw, competitor, "predict", run);
@@ -125,7 +125,7 @@ public record EndToEnd(
             double share = (double) right.getOrDefault(competitor.name(), 0) / expected.size();
             measurements.add(measurement(
                     "EndToEnd predict",
-                    "How long from a file of texts to their labels, start-up included?",
+                    "How fast is prediction, from text file to labels?",
                     competitor.name(),
                     competitor.ours(),
                     competitor.label(),
@@ -157,7 +157,7 @@ public record EndToEnd(
         return runs.entrySet().stream()
                 .map(verb -> measurement(
                         "EndToEnd evaluate",
-                        "Does it take longer to score the file of labelled rows than to classify it?",
+                        "How fast is evaluation compared with prediction?",
                         verb.getKey(),
                         true,
                         "parasift " + verb.getKey(),

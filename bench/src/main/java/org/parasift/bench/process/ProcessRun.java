@@ -43,7 +43,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
             }
             double seconds = (System.nanoTime() - began) / 1e9;
             if (process.exitValue() != 0) {
-                throw new IOException(String.join(" ", command) + " ended with " + process.exitValue() + ": "
+                throw new IOException(String.join(" ", command) + " exited with code " + process.exitValue() + ": "
                         + lastLines(complaints));
             }
             return new ProcessRun(seconds, cpu.toNanos() / 1e9, peak);

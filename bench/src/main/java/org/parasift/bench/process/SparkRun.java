@@ -16,8 +16,8 @@ import org.parasift.bench.report.TableValue;
 import org.parasift.bench.text.NewsCorpus;
 
 /**
- * How fast is a corpus judged on Apache Spark, beside the command line, and does the memory grow with the corpus? Whole programs,
- * start included, one after the other on the same generated articles, and on a tenth of them.
+ * How fast does Spark classify a corpus compared with the command line, and does memory grow with the corpus? Times whole
+ * programs on the same generated articles, and on a tenth of them.
  *
  * @param programs {@code classify}, or masters of Spark such as {@code local[2]}
  * @param bytes of the corpus
@@ -32,13 +32,13 @@ public record SparkRun(Path launcher, List<String> programs, long bytes, long se
     public ScoreReport run(Consumer<String> say) throws IOException {
         Path folder = Files.createTempDirectory("parasift-bench");
         try {
-            say.accept("a first start, which may build the program and has Java store the classes that it loads");
+            say.accept("warm-up run (may build the program and its class archive)");
             for (String program : programs) {
                 row(program, NewsCorpus.write(folder.resolve("articles.jsonl"), 1, seed), folder);
             }
             List<List<Object>> rows = new ArrayList<>();
             for (long size : new long[] {bytes, bytes / 10}) {
-                say.accept("articles, " + size / 1_000_000 + " MB");
+                say.accept("generating " + size / 1_000_000 + " MB of articles");
                 NewsCorpus corpus = NewsCorpus.write(folder.resolve("articles.jsonl"), size, seed);
                 for (String program : programs) {
                     say.accept(program);
@@ -46,12 +46,10 @@ public record SparkRun(Path launcher, List<String> programs, long bytes, long se
                 }
             }
             String head = " | MB | seconds | CPU s | articles/s | MB/s | paragraphs/s | heap MB";
-            String text = "With `" + HEAP + "`. CPU time is that of all threads. The heap is what is in use after a"
-                    + " collection, at most.";
             return new ScoreReport(
                     "spark",
-                    "Corpora on Apache Spark",
-                    List.of(new Table("Throughput and memory", text, head, rows)),
+                    "Apache Spark throughput",
+                    List.of(new Table("Throughput and memory", "", head, rows)),
                     new TreeMap<>(),
                     "`./parasift bench articles articles.jsonl --mb " + bytes / 1_000_000 + " --seed " + seed + "`");
         } finally {

@@ -1,6 +1,6 @@
 package org.parasift.bench.report;
 
-/** A run that cannot go on: wrong input, or a process that failed. The message is for people and names the file. */
+/** Reports invalid input or a failed process. The message is shown to the user. */
 public final class BenchException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -10,13 +10,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * A run beside an earlier one. Machines differ from day to day, so what has become of the peers is what has become of the
- * machine: where at least {@value #ENOUGH_PEERS} peers are in both reports, the median of their changes is taken out of
- * ours.
+ * Compares a run with an earlier one. If at least {@value #ENOUGH_PEERS} baselines are in both, their median change
+ * is attributed to the machine and factored out of Parasift's.
  *
- * @param changes of what is in both reports, in the order of the new one
- * @param machine how many times slower the peers have become, 1 if there are not enough of them
- * @param warnings why the comparison may mean little: another CPU, another JDK
+ * @param changes the measurements in both reports, in the order of the newer one
+ * @param machine how many times slower the baselines have become, or 1 if there are too few
+ * @param warnings reasons to distrust the comparison, such as a different CPU or JDK
  */
 public record Comparison(List<Change> changes, double machine, List<String> warnings) {
     private static final int ENOUGH_PEERS = 3;
@@ -49,7 +48,7 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
                 now.measurements().stream().map(Measurement::key).collect(Collectors.toSet());
         before.measurements().stream()
                 .filter(measurement -> measurement.ours() && !measuredNow.contains(measurement.key()))
-                .forEach(measurement -> warnings.add("measured then, not now: " + measurement.key()));
+                .forEach(measurement -> warnings.add("missing from the new report: " + measurement.key()));
         if (changes.isEmpty()) {
             warnings.add("the reports have no measurement in common");
         }
@@ -71,7 +70,7 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
     /** The comparison as text, one line a measurement. */
     public String text(double factor) {
         StringBuilder text = new StringBuilder();
-        warnings.forEach(warning -> text.append("mind: ").append(warning).append('\n'));
+        warnings.forEach(warning -> text.append("warning: ").append(warning).append('\n'));
         for (Change change : changes) {
             double slower = adjusted(change);
             String verdict = change.now().ours() && slower > factor ? "  SLOWER" : "";
@@ -87,7 +86,9 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         }
         if (machine != 1) {
             text.append(String.format(
-                    Locale.ROOT, "the peers are %.2fx as fast as then; taken out of ours%n", 1 / machine));
+                    Locale.ROOT,
+                    "the baselines run %.2fx as fast as before; Parasift's ratios are adjusted for that%n",
+                    1 / machine));
         }
         return text.toString().replace(System.lineSeparator(), "\n");
     }
@@ -110,7 +111,7 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
 
     private static void warnIfDifferent(String what, String before, String now, List<String> warnings) {
         if (!before.equals(now)) {
-            warnings.add("another " + what + ": " + before + " -> " + now);
+            warnings.add("different " + what + ": " + before + " -> " + now);
         }
     }
 }

@@ -11,8 +11,11 @@ import java.util.List;
 import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 
-/** JMH's JSON, turned into a report. Labels are taken from the benchmark classes, which must be on the class path. */
+/** Converts JMH's JSON to a report. Labels come from the benchmark classes, which must be on the class path. */
 public final class JmhResults {
+    /** The system property of a fork whose value is appended to its group, like a JMH parameter. */
+    public static final String VARIANT = "bench.variant";
+
     private static final int ENOUGH_FOR_AN_INTERVAL = 6;
 
     private JmhResults() {}
@@ -25,7 +28,7 @@ public final class JmhResults {
     public static Report report(RunInfo run, Path jmhJson) throws IOException {
         JsonNode raw = new ObjectMapper().readTree(jmhJson.toFile());
         if (!raw.isArray()) {
-            throw new BenchException(jmhJson + ": not a result of JMH (expected an array)");
+            throw new BenchException(jmhJson + ": not a JMH result (expected an array)");
         }
         List<Measurement> measurements = new ArrayList<>();
         for (JsonNode result : raw) {
@@ -38,7 +41,7 @@ public final class JmhResults {
         String benchmark = result.path("benchmark").asText();
         int dot = benchmark.lastIndexOf('.');
         if (dot < 0) {
-            throw new BenchException("a result without a benchmark's name");
+            throw new BenchException("a JMH result has no benchmark name");
         }
         Class<?> type = type(benchmark.substring(0, dot));
         Method method = method(type, benchmark.substring(dot + 1));
@@ -55,7 +58,7 @@ public final class JmhResults {
         double scale = text ? textBytes / 1e6 / opsPerSecond : 1;
         double[] whisker = whisker(ops);
         return new Measurement(
-                group(type, result.path("params")),
+                group(type, result),
                 question.value(),
                 method.getName(),
                 label.value(),
@@ -90,9 +93,15 @@ public final class JmhResults {
                 : new double[] {Math.max(0, score - error), score + error};
     }
 
-    private static String group(Class<?> type, JsonNode params) {
+    private static String group(Class<?> type, JsonNode result) {
         StringBuilder group = new StringBuilder(name(type));
-        params.forEach(value -> group.append(' ').append(value.asText()));
+        result.path("params").forEach(value -> group.append(' ').append(value.asText()));
+        String variant = "-D" + VARIANT + "=";
+        for (JsonNode argument : result.path("jvmArgs")) {
+            if (argument.asText().startsWith(variant)) {
+                group.append(' ').append(argument.asText().substring(variant.length()));
+            }
+        }
         return group.toString();
     }
 
@@ -114,7 +123,7 @@ public final class JmhResults {
         try {
             return Class.forName(name, false, JmhResults.class.getClassLoader());
         } catch (ClassNotFoundException e) {
-            throw new BenchException("no class " + name + " for a result of JMH", e);
+            throw new BenchException("benchmark class " + name + " not found", e);
         }
     }
 

@@ -14,6 +14,12 @@ import org.parasift.train.report.internal.BarChart;
 
 /** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
 public final class SpeedPage {
+    private static final Map<String, String> TITLES = Map.of(
+            "Tokenizers", "Tokenizer speed",
+            "BuiltIn", "Built-in model speed",
+            "Score", "Linear model speed",
+            "EndToEnd", "End-to-end speed");
+
     private SpeedPage() {}
 
     /** Lays out a report. */
@@ -38,7 +44,7 @@ public final class SpeedPage {
                         : "Bars show the mean. Error bars are JMH's 99.9% confidence intervals, or the range of fewer than six samples.")
                 + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
         return new ReportPage(
-                title(report.run(), tables),
+                title(report.run(), sections.isEmpty() ? List.of() : sections.get(0)),
                 text,
                 conditions(report.run()),
                 tables,
@@ -46,11 +52,16 @@ public final class SpeedPage {
                 "");
     }
 
-    /** Names the page after its first section, the dataset of an end-to-end run, and the JDK. */
-    private static String title(RunInfo run, List<Table> tables) {
-        String dataset =
-                run.title().startsWith("whole programs, ") ? run.title().split(", ", 2)[1] + ", " : "";
-        return (tables.isEmpty() ? run.title() : tables.get(0).title()) + " (" + dataset
+    /** Names the page after its first benchmark, its input file and the JDK. */
+    private static String title(RunInfo run, List<List<Measurement>> first) {
+        String name = first.isEmpty() ? "" : benchmark(first.get(0).get(0));
+        String input = "";
+        if (name.equals("EndToEnd")) {
+            input = " on " + (run.title().contains(", ") ? run.title().split(", ", 2)[1] : "generated text");
+        } else if (name.equals("Tokenizers") && first.size() > 1) {
+            input = " on " + variant(first.get(1).get(0));
+        }
+        return TITLES.getOrDefault(name, "Speed of " + run.title()) + input + " ("
                 + run.jdk().replaceFirst(".* VM (\\d+).*", "JDK $1") + ")";
     }
 

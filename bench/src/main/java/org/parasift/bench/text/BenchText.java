@@ -5,20 +5,24 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Resources;
+import org.parasift.train.io.TextDecoder;
 
 /**
- * A kind of text to measure on, and megabytes of it. Everything is made from the five seeds and two small samples by
- * a seeded generator, so the same kind and size give the same chars everywhere; a test pins their digests.
+ * The kinds of text that benchmarks read. A seeded generator makes them from the five seed articles and two small
+ * samples, so the same kind and size give the same characters everywhere; a test pins their digests.
  *
- * <p>{@code -Dbench.corpus=FILE} puts one's own UTF-8 text in the place of {@link #ENGLISH}: each line that is not
- * blank is a paragraph, and the size is the file's. {@code -Dbench.bytes=N} asks for another size than ten megabytes.
+ * <p>{@code -Dbench.corpus=FILE} replaces {@link #ENGLISH} with a text file, and {@code -Dbench.bytes=N} changes the
+ * size from the default of 10 MB.
  */
 public enum BenchText {
     /** News as in the seeds, spam lines included. */
@@ -65,6 +69,9 @@ public enum BenchText {
     /** The size measured on when none is asked for. */
     public static final int STANDARD_BYTES = 10_000_000;
 
+    /** The paragraphs of a file have to fit the 2 GB heap of a fork. */
+    private static final long LARGEST_FILE = 200_000_000;
+
     static final long SEED = 0x9A7A51F7L;
 
     private static final List<String> SEEDS = List.of(
@@ -83,7 +90,11 @@ public enum BenchText {
     public List<String> paragraphs() {
         String own = System.getProperty("bench.corpus", "");
         if (this == ENGLISH && !own.isEmpty()) {
-            return ownCorpus(Path.of(own));
+            try {
+                return read(Path.of(own));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
         return paragraphs(Integer.getInteger("bench.bytes", STANDARD_BYTES));
     }
@@ -109,16 +120,26 @@ public enum BenchText {
         return paragraph.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    private static List<String> ownCorpus(Path file) {
-        try {
-            List<String> paragraphs = stripped(Files.readAllLines(file).stream());
-            if (paragraphs.isEmpty()) {
-                throw new IllegalArgumentException("bench.corpus=" + file + ": no line with text in it");
-            }
-            return paragraphs;
-        } catch (IOException e) {
-            throw new UncheckedIOException("bench.corpus=" + file + ": " + e.getMessage(), e);
+    /**
+     * Reads a text file with one paragraph per line. The charset is detected, and blank lines are skipped.
+     *
+     * @throws IOException if the file is unreadable, is not text, has no text or exceeds 200 MB
+     */
+    public static List<String> read(Path file) throws IOException {
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile() || Files.size(file) > LARGEST_FILE) {
+            throw new IOException(file + ": expected a text file of at most 200 MB");
         }
+        String text;
+        try {
+            text = new TextDecoder(true, false).decodeFile(Files.readAllBytes(file), Optional.empty());
+        } catch (MalformedDataException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        List<String> paragraphs = stripped(text.lines());
+        if (paragraphs.isEmpty()) {
+            throw new IOException(file + ": contains no text");
+        }
+        return paragraphs;
     }
 
     static List<String> seeds() {

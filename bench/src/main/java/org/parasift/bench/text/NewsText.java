@@ -124,7 +124,7 @@ public final class NewsText {
             throw new UncheckedIOException("bench.articles=" + file + ": " + e.getMessage(), e);
         }
         if (articles.isEmpty()) {
-            throw new IllegalArgumentException("bench.articles=" + file + ": no line with a text in it");
+            throw new IllegalArgumentException("bench.articles=" + file + ": no record has a text field");
         }
         return articles;
     }

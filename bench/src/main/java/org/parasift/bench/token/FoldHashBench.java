@@ -19,12 +19,12 @@ import org.parasift.token.Tokens;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * What does it cost to come from English news to one hash a folded word, the form in which a classifier wants them? The
- * hashes are added up. Lucene is measured with the hash of String (32 bits, the cheapest) and with a common 64-bit one;
- * the hashCode of its term attribute will not do, for it takes the offsets in.
+ * How fast are words tokenized, case-folded and hashed? A classifier needs words in this form. Lucene is measured
+ * with the 32-bit String hash, which is the cheapest, and with a common 64-bit hash. The hashCode of its term
+ * attribute is unsuitable because it includes the offsets.
  */
 @State(Scope.Thread)
-@Label("What does it cost to come from English news to one hash a folded word?")
+@Label("How fast are words tokenized, case-folded and hashed?")
 public class FoldHashBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 

@@ -33,7 +33,7 @@ public class LimitsBench {
 
     /** Copies, then adds up all chars. */
     @Benchmark
-    @Label("copy and add them up")
+    @Label("copy and sum the chars")
     public long copyAndSum(Counters counters) throws IOException {
         return text.read(counters, (paragraph, found) -> {
             int length = copy(paragraph);
@@ -47,7 +47,7 @@ public class LimitsBench {
 
     /** Copies, then looks every char up in a table of 64 K bytes and adds up what stands there. */
     @Benchmark
-    @Label("copy and look each up in a table")
+    @Label("copy and look up each char")
     public long copyAndLookUp(Counters counters) throws IOException {
         return text.read(counters, (paragraph, found) -> {
             int length = copy(paragraph);
@@ -61,7 +61,7 @@ public class LimitsBench {
 
     /** Reads every char with {@code charAt}, without a copy. */
     @Benchmark
-    @Label("add up charAt, no copy")
+    @Label("sum charAt without copying")
     public long charAt(Counters counters) throws IOException {
         return text.read(counters, (paragraph, found) -> {
             int total = 0;

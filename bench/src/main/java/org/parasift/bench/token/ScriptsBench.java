@@ -14,11 +14,11 @@ import org.parasift.bench.text.TextSet;
 import org.parasift.token.Tokens;
 
 /**
- * Does the lead hold outside English? The same tokenizers on English for scale, on Russian,
- * on many scripts, and on what breaks tokenizers.
+ * How fast are tokenizers on other scripts? Runs the same tokenizers on English for reference, on Russian, on mixed
+ * scripts and on pathological input.
  */
 @State(Scope.Thread)
-@Label("Does the lead hold outside English?")
+@Label("How fast are tokenizers on other scripts?")
 public class ScriptsBench {
     @Param({"ENGLISH", "RUSSIAN", "MIXED", "PATHOLOGICAL"})
     public BenchText script = BenchText.ENGLISH;

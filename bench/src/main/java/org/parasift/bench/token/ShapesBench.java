@@ -20,9 +20,9 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
-/** Which way of asking for tokens costs how much? The same English news through every form of the API. */
+/** How fast is each form of the token API? The same English news through every form of the API. */
 @State(Scope.Thread)
-@Label("Which way of asking for tokens costs how much?")
+@Label("How fast is each form of the token API?")
 public class ShapesBench {
     /** About the length of a news article. */
     private static final int PARAGRAPHS_AN_ARTICLE = 25;
@@ -65,14 +65,14 @@ public class ShapesBench {
 
     /** Reused columns, one paragraph String a call. */
     @Benchmark
-    @Label(value = "columns, String a paragraph", ours = true)
+    @Label(value = "columns, String input", ours = true)
     public long columns(Counters counters) throws IOException {
         return text.read(counters, columns);
     }
 
     /** A cursor, one paragraph String a call. */
     @Benchmark
-    @Label(value = "cursor, String a paragraph", ours = true)
+    @Label(value = "cursor, String input", ours = true)
     public long cursor(Counters counters) throws IOException {
         return text.read(counters, (paragraph, found) -> {
             long sum = 0;
@@ -87,7 +87,7 @@ public class ShapesBench {
 
     /** Reused columns, one StringBuilder a paragraph: a CharSequence that is no String. */
     @Benchmark
-    @Label(value = "columns, StringBuilder a paragraph", ours = true)
+    @Label(value = "columns, StringBuilder input", ours = true)
     public long charSequence(Counters counters) {
         return visit(counters, builders, paragraph -> {
             tokens.clear();
@@ -98,7 +98,7 @@ public class ShapesBench {
 
     /** Reused columns, one array of chars a paragraph. */
     @Benchmark
-    @Label(value = "columns, char[] a paragraph", ours = true)
+    @Label(value = "columns, char[] input", ours = true)
     public long chars(Counters counters) {
         return visit(counters, chars, paragraph -> {
             tokens.clear();
@@ -109,7 +109,7 @@ public class ShapesBench {
 
     /** Reused columns, one array of UTF-8 a paragraph; offsets are bytes. */
     @Benchmark
-    @Label(value = "columns, UTF-8 bytes a paragraph", ours = true)
+    @Label(value = "columns, UTF-8 input", ours = true)
     public long bytes(Counters counters) {
         return visit(counters, bytes, paragraph -> {
             tokens.clear();
@@ -128,7 +128,7 @@ public class ShapesBench {
 
     /** All paragraphs of an article in one call, the same object filled again. */
     @Benchmark
-    @Label(value = "TokenizedArticle, filled again", ours = true)
+    @Label(value = "TokenizedArticle, reused", ours = true)
     public long articleFilled(Counters counters) {
         return visit(counters, articles, article -> {
             filled.fill(article, tokenizer);
@@ -138,7 +138,7 @@ public class ShapesBench {
 
     /** For scale: Lucene, one paragraph String a call. */
     @Benchmark
-    @Label("Lucene StandardTokenizer, String a paragraph")
+    @Label("Lucene StandardTokenizer, String input")
     public long lucene(Counters counters) throws IOException {
         return text.read(counters, lucene);
     }

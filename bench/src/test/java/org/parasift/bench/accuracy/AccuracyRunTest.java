@@ -35,7 +35,7 @@ class AccuracyRunTest {
         ScoreReport nobody = run.run(what -> {});
         assertThat(nobody.tables()).singleElement().satisfies(table -> {
             assertThat(table.rows()).isEmpty();
-            assertThat(table.text()).isEqualTo("40 rows to learn from, 200 to answer.");
+            assertThat(table.text()).isEqualTo("40 training rows and 200 test rows.");
         });
         assertThat(nobody.hashes()).containsOnlyKeys("t-train.csv", "t-test.csv");
         List<String> row = AccuracyRun.row(small, whole, 200).stream()
@@ -45,7 +45,7 @@ class AccuracyRunTest {
         assertThat(TableValue.of(AccuracyRun.row(whole, whole, 200).get(2)).markdown())
                 .isEmpty();
         assertThat(nobody.page(Map.of("Measured", "today")).markdown())
-                .startsWith("# How often words tell the label")
+                .startsWith("# Text classification accuracy")
                 .contains("bench accuracy", "Measured: today", "## t");
     }
 
@@ -77,7 +77,7 @@ class AccuracyRunTest {
         assertThat(program.right(printed, List.of("a-0", "a-0"))).isEqualTo(2);
         assertThatThrownBy(() -> program.right(printed, List.of("a-0")))
                 .isInstanceOf(IOException.class)
-                .hasMessage("tribuo gave 2 labels for 1 texts");
+                .hasMessage("tribuo returned 2 labels for 1 texts");
     }
 
     @Test

@@ -81,7 +81,7 @@ class EndToEndTest {
         assertThat(all.only(List.of())).isEqualTo(all);
         assertThatThrownBy(() -> all.only(List.of("parasift", "fastext")))
                 .isInstanceOf(BenchException.class)
-                .hasMessage("parasift, fastext: not all of them are here (expected some of parasift)");
+                .hasMessage("parasift, fastext: unknown or not installed (available: parasift)");
     }
 
     @Test
@@ -101,14 +101,14 @@ class EndToEndTest {
         String lazy = PROGRAM.replace("shift 9", "exit 0");
         assertThatThrownBy(() -> endToEnd(lazy, 1).run(info(), what -> {}))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("parasift gave 0 labels for");
+                .hasMessageContaining("parasift returned 0 labels for");
     }
 
     @Test
     void failureNamesTheProgramAndWhatItSaid() {
         assertThatThrownBy(() -> ProcessRun.of(List.of("sh", "-c", "echo no such model >&2; exit 3"), out()))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("ended with 3: no such model");
+                .hasMessageContaining("exited with code 3: no such model");
         assertThatThrownBy(() -> ProcessRun.of(List.of("/no/such/program"), out()))
                 .isInstanceOf(IOException.class);
     }

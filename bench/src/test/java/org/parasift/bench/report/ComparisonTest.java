@@ -29,7 +29,7 @@ class ComparisonTest {
         Comparison comparison = Comparison.of(Samples.report(400, 100, 50, 25), Samples.report(200, 50, 25, 12.5));
         assertThat(comparison.machine()).isCloseTo(2, within(1e-9));
         assertThat(comparison.slowerThan(1.05)).isEmpty();
-        assertThat(comparison.text(1.2)).contains("the peers are 0.50x as fast as then");
+        assertThat(comparison.text(1.2)).contains("the baselines run 0.50x as fast as before");
     }
 
     @Test
@@ -59,7 +59,7 @@ class ComparisonTest {
         assertThat(comparison.changes()).isEmpty();
         assertThat(comparison.warnings())
                 .contains("the reports have no measurement in common")
-                .anyMatch(warning -> warning.startsWith("measured then, not now: "));
+                .anyMatch(warning -> warning.startsWith("missing from the new report: "));
     }
 
     @Test

@@ -33,6 +33,13 @@ class JmhResultsTest {
     }
 
     @Test
+    void aTextFileGetsItsOwnGroup(@TempDir Path folder) throws Exception {
+        String json = RESULT.formatted("0.5", "[[9,10,11]]")
+                .replace("\"params\"", "\"jvmArgs\": [\"-Xmx2g\", \"-Dbench.variant=news.txt\"], \"params\"");
+        assertThat(only(folder, json).key()).isEqualTo("Scripts RUSSIAN news.txt.lucene");
+    }
+
+    @Test
     void fewSamplesGiveTheirRangeAsWhisker(@TempDir Path folder) throws Exception {
         Measurement bar = only(folder, RESULT.formatted("\"NaN\"", "[[8, 10, 12]]"));
         assertThat(bar.low()).isCloseTo(80, within(1e-9));
