@@ -59,6 +59,12 @@ final class DocFiles {
             Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));
         }
         Files.writeString(here.resolve("fresh.csv"), table(random, true, 100)); // as many as tune needs for a promise
+        StringBuilder scraped = new StringBuilder("url,title,text\n");
+        for (int i = 0; i < 5; i++) {
+            List<String> story = story(random, i);
+            scraped.append("https://news.example/%s,%s,\"%s\"\n".formatted(i, story.get(0), String.join("\n", story)));
+        }
+        Files.writeString(here.resolve("scraped.csv"), scraped);
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
