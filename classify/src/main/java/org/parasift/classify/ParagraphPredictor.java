@@ -60,7 +60,7 @@ final class ParagraphPredictor {
         return topic;
     }
 
-    /** Says of which site the articles are that are opened next; see {@link LineMemory#siteKey}. */
+    /** Sets the site of the articles that are opened next; see {@link LineMemory#siteKey}. */
     void at(long site) {
         this.site = site;
     }
@@ -69,7 +69,7 @@ final class ParagraphPredictor {
         open(article, Map.of());
     }
 
-    /** Opens an article of which some lines have a form that counts. */
+    /** Opens an article along with the recognized forms of its lines. */
     void open(Article article, Map<Integer, LineForm> itsForms) {
         forget();
         forms = itsForms;
@@ -82,7 +82,7 @@ final class ParagraphPredictor {
         page.open(text, pipeline.extractor().tokenizer());
     }
 
-    /** Opens chars as an article of one paragraph. */
+    /** Opens a range of characters as an article of one paragraph. */
     void open(char[] text, int from, int to) {
         forget();
         page.open(text, from, to, pipeline.extractor().tokenizer());
@@ -96,7 +96,12 @@ final class ParagraphPredictor {
         forms = Map.of();
     }
 
-    /** What is open. */
+    /** Returns the state of tree scoring for the open text. */
+    ContextScorer trees() {
+        return scratch.trees();
+    }
+
+    /** Returns the open text. */
     Page page() {
         return page;
     }
@@ -142,17 +147,17 @@ final class ParagraphPredictor {
         return last;
     }
 
-    /** The probabilities of the last paragraph, label by label. */
+    /** Returns the probabilities of the last paragraph, by label. */
     double[] probabilities() {
         return probabilities;
     }
 
-    /** Its scores, before the link function. */
+    /** Returns the scores of the last paragraph, before the link function. */
     double[] scores() {
         return scores;
     }
 
-    /** The number of the greatest of them. */
+    /** Returns the index of the greatest score. */
     int greatestOutput() {
         int greatest = 0;
         for (int i = 1; i < scores.length; i++) {
@@ -161,7 +166,7 @@ final class ParagraphPredictor {
         return greatest;
     }
 
-    /** The probability that the second label would have without the last score. */
+    /** Returns the probability that the second label would have without the last score. */
     double probabilityWithoutLast() {
         double greatest = Arrays.stream(scores, 0, scores.length - 1).max().orElseThrow();
         double[] rest = {1 - Link.logistic(greatest), Link.logistic(greatest)};
@@ -169,12 +174,12 @@ final class ParagraphPredictor {
         return rest[1];
     }
 
-    /** Whether the score of the last paragraph rests on anything but a linear model's bias. */
+    /** Returns whether the last score depends on more than a linear model's bias. */
     boolean knowsFeatures() {
         return !(pipeline.scorer() instanceof LinearWeights weights) || weights.knowsAny(scratch.vector());
     }
 
-    /** What a score of the last paragraph is the sum of. */
+    /** Returns the terms that add up to one score of the last paragraph. */
     List<Reason> reasons(int output) {
         if (topic != null && output == Model.SUBJECT) {
             return topic.reasons();
