@@ -1,10 +1,14 @@
 package org.parasift.features;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureFamily.Bag;
 import org.parasift.features.FeatureFamily.Columns;
+import org.parasift.features.FeatureFamily.Terms;
 import org.parasift.features.text.LineCounts;
 import org.parasift.features.text.WordTable;
 import org.parasift.token.Token;
@@ -24,6 +28,10 @@ public final class FeatureExtractor {
     private final int[] firstColumn;
 
     private final Column[] columns;
+    private final List<String> termNames = new ArrayList<>();
+    /** The position of each term's key in {@link #termNames}. */
+    private final Map<Long, Integer> terms = new HashMap<>();
+
     private final @Nullable WordTable lexicon;
     private final @Nullable LineCounts seenLines;
     private final @Nullable TextScorer scorer;
@@ -43,6 +51,11 @@ public final class FeatureExtractor {
                 firsts[families.size()] = all.size();
                 families.add(some);
                 all.addAll(some.columns());
+            } else if (family instanceof Terms selected) {
+                termNames.addAll(selected.names());
+                for (long key : selected.keys()) {
+                    terms.put(key, terms.size());
+                }
             }
         }
         this.bags = new WeightedBags(
@@ -73,7 +86,7 @@ public final class FeatureExtractor {
         bags(page, paragraph, into);
         if (columns.length > 0) {
             float[] numbers = into.columns(columns.length);
-            fill(page, paragraph, numbers);
+            fillFamilies(page, paragraph, numbers);
             for (int i = 0; i < columns.length; i++) {
                 columns[i].flags(numbers[i], into);
             }
@@ -119,11 +132,31 @@ public final class FeatureExtractor {
         for (Column column : columns) {
             names.add(column.name());
         }
+        names.addAll(termNames);
         return names;
     }
 
     /** Writes the numbers of a paragraph, in the order of {@link #columns()}, as trees read them. */
     public void fill(Page page, int paragraph, float[] into) {
+        fillFamilies(page, paragraph, into);
+        if (!terms.isEmpty()) {
+            fillTerms(page, paragraph, into);
+        }
+    }
+
+    private void fillTerms(Page page, int paragraph, float[] into) {
+        Arrays.fill(into, columns.length, columns.length + terms.size(), 0);
+        FeatureVector present = new FeatureVector();
+        bags(page, paragraph, present);
+        for (int i = 0; i < present.size(); i++) {
+            Integer term = terms.get(present.key(i));
+            if (term != null) {
+                into[columns.length + term] = present.value(i);
+            }
+        }
+    }
+
+    private void fillFamilies(Page page, int paragraph, float[] into) {
         if (!page.isReadBy(this)) {
             page.readBy(this, lexicon, seenLines, scorer == null ? null : new ArticleScorer(page, bags, scorer));
         }

@@ -1,6 +1,10 @@
 package org.parasift.features;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLEncoder;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Everything that can be extracted from a paragraph, in families. Each is a record of its parameters and one line of a
@@ -20,6 +24,7 @@ import java.util.List;
  * passages                      Passages      the same for several paragraphs together
  * site-memory                   SiteMemory    whether other pages have the same line
  * text-scores names=A,B         TextScores    what linear models say of its words
+ * terms KEY=NAME …              Terms         selected n-grams, for trees
  * </pre>
  *
  * <p>To add a family of columns, write a class like {@code NeighbourColumns} with their names and numbers, a record here, and
@@ -369,6 +374,45 @@ public sealed interface FeatureFamily {
         @Override
         public void fill(Page page, int paragraph, float[] into, int at) {
             TextScoreColumns.fill(page, paragraph, names, article, around, into, at);
+        }
+    }
+
+    /**
+     * Selected n-grams as columns for trees, which cannot read sparse features. Each column holds the weighted value of one
+     * feature of the recipe's {@link Bag} families, or 0. These columns come last, and linear models ignore them.
+     *
+     * @param keys the feature keys
+     * @param names the name of each feature, such as {@code word:read more}
+     */
+    record Terms(List<Long> keys, List<String> names) implements FeatureFamily {
+        /**
+         * Copies the lists.
+         *
+         * @param keys the feature keys, at least one
+         * @param names one name for each key
+         */
+        public Terms {
+            keys = List.copyOf(keys);
+            // Replaces unpaired surrogates now, as writing the model would.
+            names = names.stream()
+                    .map(name -> new String(name.getBytes(UTF_8), UTF_8))
+                    .toList();
+            if (keys.isEmpty()
+                    || keys.size() != names.size()
+                    || Set.copyOf(keys).size() != keys.size()) {
+                throw new IllegalArgumentException(keys.size() + " terms with " + names.size()
+                        + " names (expected distinct keys with one name each)");
+            }
+        }
+
+        @Override
+        public String line() {
+            StringBuilder line = new StringBuilder("terms");
+            for (int i = 0; i < keys.size(); i++) {
+                line.append(' ').append(Long.toHexString(keys.get(i))).append('=');
+                line.append(URLEncoder.encode(names.get(i), UTF_8).replace("%3A", ":"));
+            }
+            return line.toString();
         }
     }
 }

@@ -1,5 +1,7 @@
 package org.parasift.features;
 
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import org.parasift.features.FeatureFamily.Repetition;
 import org.parasift.features.FeatureFamily.Runs;
 import org.parasift.features.FeatureFamily.Shape;
 import org.parasift.features.FeatureFamily.SiteMemory;
+import org.parasift.features.FeatureFamily.Terms;
 import org.parasift.features.FeatureFamily.TextScores;
 import org.parasift.features.FeatureFamily.WordGrams;
 import org.parasift.token.Tailoring;
@@ -143,11 +146,28 @@ final class RecipeParser {
             if (text.startsWith("text-scores ")) {
                 return textScores(text);
             }
+            if (text.startsWith("terms ")) {
+                return terms(text);
+            }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("recipe line " + line + ": " + e.getMessage(), e);
         }
         throw wrong(
                 "words orders=…, chars orders=…, text-scores names=…, " + String.join(", ", known) + " or weighting …");
+    }
+
+    private static Terms terms(String text) {
+        List<Long> keys = new ArrayList<>();
+        List<String> names = new ArrayList<>();
+        for (String term : text.substring("terms ".length()).split(" ", -1)) {
+            int equals = term.indexOf('=');
+            if (equals < 0) {
+                throw new IllegalArgumentException("term '" + term + "' (expected KEY=NAME)");
+            }
+            keys.add(Long.parseUnsignedLong(term.substring(0, equals), 16));
+            names.add(URLDecoder.decode(term.substring(equals + 1), StandardCharsets.UTF_8));
+        }
+        return new Terms(keys, names);
     }
 
     private static TextScores textScores(String text) {

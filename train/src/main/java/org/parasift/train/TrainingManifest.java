@@ -4,34 +4,51 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.fit.Fitter;
+import org.parasift.train.fit.TrainerSpec;
 
-/** Everything that a model was made of, by name: data, settings, versions and scores; nothing of the machine. */
+/** Describes how a model was trained: data, settings, versions and scores. It contains no times, paths or machine details. */
 final class TrainingManifest {
-    /** Of texts of their own, how many have several lines; not there if less than a tenth has. */
+    /** The number of plain texts with several lines; absent unless that is more than a tenth of them. */
     static final String SEVERAL_LINES = "data.severalLines";
 
     private TrainingManifest() {}
 
     /**
-     * The manifest of a model.
+     * Returns the manifest of a model that {@code outOfFold.rows()} has trained on all rows.
      *
-     * @param outOfFold how models were trained and scored
-     * @param calibration how probabilities are corrected, and why so
-     * @param tried settings that were tried, if any, with their scores
+     * @param calibration the chosen calibration and the reason for it
+     * @param tried the settings that were compared, if any, with their scores
      */
     static SortedMap<String, String> of(
             Corpus corpus, OutOfFold outOfFold, Evaluation evaluation, String calibration, List<String> tried) {
-        Split split = outOfFold.split();
-        TreeMap<String, String> manifest = new TreeMap<>();
+        SortedMap<String, String> manifest = of(
+                corpus,
+                outOfFold.split(),
+                evaluation,
+                outOfFold.rows().recipe(),
+                outOfFold.trainer(),
+                outOfFold.seed());
         manifest.put("calibration", calibration);
         for (int i = 0; i < tried.size(); i++) {
             manifest.put(String.format(Locale.ROOT, "choice.%03d", i + 1), tried.get(i));
         }
+        if (outOfFold.mostFeatures() > 0) {
+            manifest.put("compact", Integer.toString(outOfFold.mostFeatures()));
+        }
+        manifest.putAll(outOfFold.rows().provenance(outOfFold.trainer()));
+        return manifest;
+    }
+
+    /** Returns the entries that do not depend on the format of the model. */
+    static SortedMap<String, String> of(
+            Corpus corpus, Split split, Evaluation evaluation, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
+        TreeMap<String, String> manifest = new TreeMap<>();
         manifest.put("data.articles", Integer.toString(corpus.articles().size()));
         manifest.put("data.counted", Integer.toString(corpus.counted().size()));
         manifest.put("data.labels", String.join(", ", corpus.labels()));
@@ -51,17 +68,14 @@ final class TrainingManifest {
         if (corpus.replaced() > 0) {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }
-        if (outOfFold.mostFeatures() > 0) {
-            manifest.put("compact", Integer.toString(outOfFold.mostFeatures()));
-        }
-        manifest.put("recipe", outOfFold.rows().recipe().toString());
+        manifest.put("recipe", recipe.toString());
         manifest.put("scores.accuracy", figure(evaluation.scores().accuracy()));
         manifest.put("scores.averagePrecision", figure(evaluation.scores().averagePrecision()));
         manifest.put("scores.heldOut", split.name() + ", " + split.folds() + " folds of " + split.groups() + " groups");
         manifest.put("scores.macroF1", figure(evaluation.scores().macroF1()));
         evaluation.scores().perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
-        manifest.put("seed", Long.toString(outOfFold.seed()));
-        manifest.put("trainer", outOfFold.trainer().toString());
+        manifest.put("seed", Long.toString(seed));
+        manifest.put("trainer", trainer.toString());
         manifest.putAll(Fitter.versions());
         return manifest;
     }

@@ -3,42 +3,76 @@ package org.parasift.cli.command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.Choice;
 import org.parasift.train.TrainRun;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** Which trainers and feature recipes are tried. */
+/** The options that select the trainers and feature recipes to compare. */
 final class CandidateOptions {
     @Option(
             names = "--trainer",
             paramLabel = "TRAINER",
             converter = Trainer.class,
-            description = "logistic, liblinear or naive-bayes, with settings in brackets: logistic(epochs=5). Several"
-                    + " values, 'liblinear(cost=0.3|1|3)', or the option several times: the best on held-out folds.")
-    private List<Trainers> trainers = List.of(new Trainers(List.of(TrainerSpec.USUAL)));
+            description = "Train from scratch with logistic, liblinear or naive-bayes. Put settings in parentheses:"
+                    + " 'logistic(epochs=5)'. List several values, 'liblinear(cost=0.3|1|3)', or repeat the option to"
+                    + " select the best by cross-validation.")
+    private List<Trainers> trainers = List.of();
+
+    @Option(
+            names = "--trainer-config",
+            paramLabel = "FILE",
+            converter = Config.class,
+            description = "Train from scratch with the Tribuo trainer in an OLCUT configuration (.xml or .json). Linear"
+                    + " and XGBoost models are exported to .psm; others are saved as NAME.tribuo. The file"
+                    + " instantiates classes, so use only one that you trust. Repeatable.")
+    private List<TrainerSpec> configured = List.of();
 
     @Option(
             names = "--recipe",
             paramLabel = "RECIPE",
             converter = Recipe.class,
-            description = "What is extracted: articles, texts, or a file with a recipe (default: by the data). Several"
-                    + " times: the best on held-out folds.")
-    private List<NamedRecipe> recipes = List.of(new NamedRecipe("usual", Optional.empty()));
+            description = "Features to extract: articles, texts, or a recipe file (default: chosen from the data)."
+                    + " Repeat the option to select the best by cross-validation.")
+    private List<NamedRecipe> recipes = List.of();
 
-    /** Every trainer with every recipe. */
+    /** Returns whether the user named a trainer or a recipe. */
+    boolean isExplicit() {
+        return !trainers.isEmpty() || !configured.isEmpty() || !recipes.isEmpty();
+    }
+
+    /** Returns every combination of a trainer and a recipe. */
     List<Choice.Candidate> all() {
-        return recipes.stream()
-                .flatMap(recipe -> trainers.stream()
-                        .flatMap(some -> some.all().stream())
-                        .map(trainer -> new Choice.Candidate(trainer, recipe.recipe(), recipe.name())))
+        List<TrainerSpec> named = Stream.concat(
+                        trainers.stream().flatMap(some -> some.all().stream()), configured.stream())
                 .toList();
+        List<TrainerSpec> specs = named.isEmpty() ? List.of(TrainerSpec.USUAL) : named;
+        return (recipes.isEmpty() ? List.of(new NamedRecipe("usual", Optional.empty())) : recipes)
+                .stream()
+                        .flatMap(recipe -> specs.stream()
+                                .map(trainer -> new Choice.Candidate(trainer, recipe.recipe(), recipe.name())))
+                        .toList();
+    }
+
+    static final class Config implements ITypeConverter<TrainerSpec> {
+        @Override
+        public TrainerSpec convert(String value) {
+            try {
+                return new TrainerSpec.Configured(TrainerConfig.read(Path.of(value)));
+            } catch (InputException | InvalidPathException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
     }
 
     /** All combinations of one {@code --trainer}. */
@@ -55,7 +89,7 @@ final class CandidateOptions {
         }
     }
 
-    /** A recipe and what the user calls it. */
+    /** A recipe and its name on the command line. */
     record NamedRecipe(String name, Optional<FeatureRecipe> recipe) {}
 
     static final class Recipe implements ITypeConverter<NamedRecipe> {

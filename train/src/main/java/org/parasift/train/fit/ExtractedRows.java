@@ -1,10 +1,13 @@
 package org.parasift.train.fit;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
@@ -17,6 +20,8 @@ public final class ExtractedRows {
     private final List<Example> examples;
     private final FeatureRecipe recipe;
     private final FeatureMatrix counts;
+
+    private final Map<TrainerSpec, Map<String, String>> provenance = new ConcurrentHashMap<>();
 
     /** The number of each row. */
     private final IdentityHashMap<Example, Integer> numbers = new IdentityHashMap<>();
@@ -35,29 +40,80 @@ public final class ExtractedRows {
         }
     }
 
-    /** What was extracted. */
+    /**
+     * Returns whether {@link #fit} supports a trainer. This is true of all built-in solvers, and of Tribuo's linear SGD,
+     * LibLinear, naive Bayes and XGBoost tree trainers.
+     *
+     * @param trainer the trainer
+     * @return whether its models can be exported to a {@link Model}
+     */
+    public static boolean canExport(TrainerSpec trainer) {
+        return !(trainer instanceof TrainerSpec.Configured configured)
+                || TribuoExport.isLinear(configured.config().prototype())
+                || BoostedTrainer.supports(configured.config().prototype());
+    }
+
+    /** {@return the recipe that the features were extracted with} */
     public FeatureRecipe recipe() {
         return recipe;
     }
 
-    /** Fits a model to all rows, and makes sure that it scores them as it was fitted to. */
+    /**
+     * Trains a model on all rows.
+     *
+     * @param trainer the trainer and its settings
+     * @param seed the random seed
+     * @return the model
+     * @throws ParityException if the exported model does not reproduce the trained model's probabilities
+     */
     public Model fit(TrainerSpec trainer, long seed) {
+        Optional<BoostedTrainer.Trained> trees = boosted(examples, trainer);
+        if (trees.isPresent()) {
+            provenance.put(trainer, trees.get().provenance());
+            return trees.get().model();
+        }
         MatrixExtractor.Extracted all = MatrixExtractor.weigh(examples, counts, recipe);
-        LinearFit fitted = LinearTrainer.train(trainer, all.rows(), seed);
-        Model model = LinearExport.model(fitted, all, recipe);
-        LinearExport.requireParity(fitted, all.rows(), model, examples);
+        LinearTrainer.Trained trained = LinearTrainer.trained(trainer, all.rows(), seed);
+        provenance.put(trainer, trained.provenance());
+        Model model = LinearExport.model(trained.fit(), all, recipe);
+        double tolerance = trainer instanceof TrainerSpec.Configured ? TribuoExport.TOLERANCE : LinearExport.TOLERANCE;
+        LinearExport.requireParity(trained.fit(), all.rows(), model, examples, tolerance);
         return model;
     }
 
     /**
-     * Fits a model to some of the rows.
+     * Trains a model on a subset of the rows.
      *
-     * @param part some of the very rows that were extracted, those of an article together, of two labels or more
+     * @param part instances passed to the constructor, grouped by article, with two or more labels
+     * @param trainer the trainer and its settings
+     * @param seed the random seed
+     * @return the model
      */
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
+        Optional<BoostedTrainer.Trained> trees = boosted(part, trainer);
+        if (trees.isPresent()) {
+            return trees.get().model();
+        }
         int[] chosen = part.stream().mapToInt(numbers::get).toArray();
         MatrixExtractor.Extracted rows = MatrixExtractor.weigh(part, counts.part(chosen, labels(part)), recipe);
         return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
+    }
+
+    private Optional<BoostedTrainer.Trained> boosted(List<Example> rows, TrainerSpec trainer) {
+        return trainer instanceof TrainerSpec.Configured configured
+                        && BoostedTrainer.supports(configured.config().prototype())
+                ? Optional.of(BoostedTrainer.train(configured.config(), rows, labels(rows), recipe))
+                : Optional.empty();
+    }
+
+    /**
+     * Returns manifest entries for the latest model that a trainer trained on all rows; see {@link Provenances#of}.
+     *
+     * @param trainer the trainer passed to {@link #fit(TrainerSpec, long)}
+     * @return the entries, or an empty map if there is no such model
+     */
+    public Map<String, String> provenance(TrainerSpec trainer) {
+        return Collections.unmodifiableMap(provenance.getOrDefault(trainer, Map.of()));
     }
 
     /** The names of a model's strongest features by their keys, as {@link StrongestFeatures} finds them. */
@@ -78,7 +134,7 @@ public final class ExtractedRows {
                 rows.add(examples.get(r));
             }
         }
-        return StrongestFeatures.names(model, strongest, rows);
+        return StrongestFeatures.names(model.recipe(), strongest, rows);
     }
 
     private static List<String> labels(List<Example> examples) {

@@ -57,9 +57,10 @@ final class LinearExport {
     /**
      * Compares the probabilities of every row.
      *
-     * @throws ParityException if one differs by more than {@value #TOLERANCE}
+     * @throws ParityException if one differs by more than the tolerance
      */
-    static void requireParity(LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples) {
+    static void requireParity(
+            LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
         int[] bounds = FeatureMatrix.parts(rows.group);
         IntStream.range(0, bounds.length - 1).parallel().forEach(p -> {
@@ -70,14 +71,14 @@ final class LinearExport {
                     session.open(example.article());
                 }
                 session.classify(example.paragraph());
-                requireEqual(session, fitted.probabilities(rows, row), example, model);
+                requireEqual(session, fitted.probabilities(rows, row), example, model, tolerance);
             }
         });
     }
 
-    private static void requireEqual(Session found, double[] expected, Example example, Model model) {
+    private static void requireEqual(Session found, double[] expected, Example example, Model model, double tolerance) {
         for (int l = 0; l < expected.length; l++) {
-            if (!(Math.abs(found.probability(l) - expected[l]) <= TOLERANCE)) {
+            if (!(Math.abs(found.probability(l) - expected[l]) <= tolerance)) {
                 throw new ParityException(String.format(
                         Locale.ROOT,
                         "article %s, paragraph %d: P(%s) = %.9f as exported, %.9f as trained",

@@ -1,5 +1,6 @@
 package org.parasift.train.fit;
 
+import java.util.Arrays;
 import org.parasift.classify.Link;
 
 /** A fitted linear model: scores are {@code bias + sum of value * weight}, probabilities the link of them. */
@@ -16,6 +17,19 @@ final class LinearFit {
         this.link = link;
         this.bias = bias;
         this.weights = weights;
+    }
+
+    /** A table of weights in which the column after the last feature holds the bias. */
+    interface Table {
+        double weight(int label, int column);
+    }
+
+    static LinearFit of(Link link, int labels, int columns, Table table) {
+        double[] bias = new double[labels];
+        double[] weights = new double[Math.multiplyExact(columns, labels)];
+        Arrays.setAll(bias, label -> table.weight(label, columns));
+        Arrays.setAll(weights, i -> table.weight(i % labels, i / labels));
+        return new LinearFit(link, bias, weights);
     }
 
     double[] scores(FeatureMatrix rows, int row) {

@@ -1,23 +1,27 @@
 package org.parasift.train.fit;
 
-/** Fits rows by the trainer that a {@link TrainerSpec} describes. */
+import java.util.SortedMap;
+import org.tribuo.Model;
+import org.tribuo.classification.Label;
+
+/** Trains a linear model on a matrix through Tribuo's {@code Trainer.train}. */
 final class LinearTrainer {
     private LinearTrainer() {}
 
-    /** The fitted model; its scores are log-odds or logarithms of shares, as its link has it. */
+    /** The weights of a trained model and the manifest entries that describe its training. */
+    record Trained(LinearFit fit, SortedMap<String, String> provenance) {}
+
     static LinearFit train(TrainerSpec spec, FeatureMatrix rows, long seed) {
-        if (spec instanceof TrainerSpec.Logistic logistic) {
-            return LogisticTrainer.train(logistic, rows, seed);
+        return trained(spec, rows, seed).fit();
+    }
+
+    static Trained trained(TrainerSpec spec, FeatureMatrix rows, long seed) {
+        MatrixDataset dataset = new MatrixDataset(rows);
+        if (spec instanceof TrainerSpec.Configured configured) {
+            Model<Label> model = configured.config().train(dataset);
+            return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
         }
-        if (spec instanceof TrainerSpec.NaiveBayes bayes) {
-            return NaiveBayesTrainer.train(bayes, rows);
-        }
-        TrainerSpec.LibLinear problem = (TrainerSpec.LibLinear) spec;
-        return problem.loss() == TrainerSpec.LibLinear.Loss.SVM
-                ? PlattScaledTrainer.train(problem, rows, seed)
-                : new OneVsRest(rows, problem, seed)
-                        .solve()
-                        .map(OneVsRest.Solved::fit)
-                        .orElseGet(() -> LibLinearTrainer.train(problem, rows, seed));
+        SolverModel model = new SolverTrainer(spec, seed).train(dataset);
+        return new Trained(model.fit(), Provenances.of(model));
     }
 }

@@ -20,7 +20,11 @@ final class NaiveBayesTrainer {
         for (int l = 0; l < labels; l++) {
             toLogarithms(weights, l, labels, spec.alpha());
         }
-        // The mean of each column is subtracted: no probability changes, and single precision is exact enough.
+        return centred(weights, labels);
+    }
+
+    /** Subtracts the mean of each column in place. No probability changes, and single precision then suffices. */
+    static LinearFit centred(double[] weights, int labels) {
         for (int at = 0; at < weights.length; at += labels) {
             double mean = 0;
             for (int l = 0; l < labels; l++) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tribuo.Model;
+import org.tribuo.Trainer;
 import org.tribuo.provenance.DatasetProvenance;
 import org.tribuo.provenance.ModelProvenance;
 
@@ -35,6 +36,13 @@ public final class Provenances {
         entries.put("provenance.dataset.outputs", Integer.toString(dataset.getNumOutputs()));
         flatten("provenance.trainer", provenance.getTrainerProvenance(), entries);
         return entries;
+    }
+
+    /** Returns the settings of a trainer by name; nested ones have dotted names. */
+    static Map<String, String> settings(Trainer<?> trainer) {
+        Map<String, String> settings = new TreeMap<>();
+        trainer.getProvenance().getConfiguredParameters().forEach((name, value) -> flatten(name, value, settings));
+        return settings;
     }
 
     private static void flatten(String key, Provenance provenance, Map<String, String> into) {

@@ -15,6 +15,7 @@ import org.parasift.classify.Model;
 import org.parasift.features.FeatureCollisionException;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.token.TokenizedArticle;
 import org.parasift.train.corpus.Example;
 
@@ -35,15 +36,15 @@ public final class StrongestFeatures {
      * @throws FeatureCollisionException if two names seen in the rows have the same key
      */
     public static Map<Long, String> names(Model model, List<Example> examples) {
-        return names(model, keys(model), examples);
+        return names(model.recipe(), keys(model), examples);
     }
 
-    static Map<Long, String> names(Model model, Set<Long> wanted, List<Example> examples) {
+    static Map<Long, String> names(FeatureRecipe recipe, Set<Long> wanted, List<Example> examples) {
         TreeMap<Long, String> names = new TreeMap<>();
         // Of all other names a hash is kept: a collection may have millions of them.
         KeyNumbers numbers = new KeyNumbers();
         long[] hashes = new long[1 << 12];
-        FeatureExtractor extractor = model.recipe().compile();
+        FeatureExtractor extractor = recipe.compile();
         @Nullable TokenizedArticle tokenized = null;
         for (Example example : examples) {
             if (tokenized == null || !tokenized.article().equals(example.article())) {

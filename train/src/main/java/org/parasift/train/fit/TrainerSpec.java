@@ -80,6 +80,19 @@ public sealed interface TrainerSpec {
     }
 
     /**
+     * A Tribuo trainer from a configuration file. It uses the seed in that file, and {@link #parse} cannot read its
+     * {@code toString}.
+     *
+     * @param config the configuration
+     */
+    record Configured(TrainerConfig config) implements TrainerSpec {
+        @Override
+        public String toString() {
+            return config.toString();
+        }
+    }
+
+    /**
      * Reads a trainer and its settings.
      *
      * @throws IllegalArgumentException naming what is wrong and what was expected

@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.parasift.classify.Trees;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
@@ -33,10 +32,6 @@ public final class TreeFitter {
     private static final List<String> LABELS = List.of("0", "1");
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Referenced here, because {@code java.util.logging} drops loggers, with their levels, that nothing refers to. */
-    private static final List<Logger> SILENCED =
-            List.of(Logger.getLogger("org.tribuo"), Logger.getLogger("com.oracle.labs.mlrg.olcut"));
-
     private TreeFitter() {}
 
     /**
@@ -48,7 +43,7 @@ public final class TreeFitter {
      * @throws ParityException if the exported trees do not score as the trained ones
      */
     public static Trees fit(ColumnTable table, TreeSpec spec, long seed) {
-        SILENCED.forEach(logger -> logger.setLevel(Level.SEVERE));
+        TribuoLogging.silence();
         requireBothLabels(table);
         XGBoostLibrary.require();
         MutableDataset<Label> data = dataset(table);
@@ -107,17 +102,26 @@ public final class TreeFitter {
 
     private static Trees export(XGBoostModel<Label> model, List<String> columns, int[] output) {
         Trees.Builder builder = Trees.builder(columns, new double[LABELS.size()]);
+        List<Trees.Node> roots = trees(model);
+        for (int tree = 0; tree < roots.size(); tree++) {
+            builder.tree(output[tree % LABELS.size()], roots.get(tree));
+        }
+        return builder.build();
+    }
+
+    /** Returns the trees round by round, one for each of Tribuo's label IDs. Columns are Tribuo's feature IDs. */
+    static List<Trees.Node> trees(XGBoostModel<Label> model) {
         try {
-            String[] dump = model.getInnerModels().get(0).getModelDump("", true, "json");
-            for (int tree = 0; tree < dump.length; tree++) {
-                builder.tree(output[tree % LABELS.size()], node(JSON.readTree(dump[tree])));
+            List<Trees.Node> roots = new ArrayList<>();
+            for (String tree : model.getInnerModels().get(0).getModelDump("", true, "json")) {
+                roots.add(node(JSON.readTree(tree)));
             }
+            return roots;
         } catch (XGBoostError e) {
-            throw new IllegalStateException("XGBoost gives no trees", e);
+            throw new IllegalStateException("cannot read the trees from XGBoost", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return builder.build();
     }
 
     private static Trees.Node node(JsonNode json) {

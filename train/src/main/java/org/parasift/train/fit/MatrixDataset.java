@@ -1,0 +1,211 @@
+package org.parasift.train.fit;
+
+import com.oracle.labs.mlrg.olcut.provenance.ListProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.Provenance;
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tribuo.CategoricalInfo;
+import org.tribuo.Dataset;
+import org.tribuo.Example;
+import org.tribuo.Feature;
+import org.tribuo.ImmutableDataset;
+import org.tribuo.ImmutableFeatureMap;
+import org.tribuo.ImmutableOutputInfo;
+import org.tribuo.MutableFeatureMap;
+import org.tribuo.MutableOutputInfo;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.LabelFactory;
+import org.tribuo.impl.ArrayExample;
+import org.tribuo.protos.core.DatasetProto;
+import org.tribuo.provenance.DatasetProvenance;
+import org.tribuo.provenance.SimpleDataSourceProvenance;
+
+/**
+ * A Tribuo view of a {@link FeatureMatrix}. Examples and the feature map are created on demand, so {@code SolverTrainer},
+ * which reads the matrix directly, pays for neither. Feature IDs equal column numbers. Thread-safe.
+ */
+final class MatrixDataset extends Dataset<Label> {
+    private static final long serialVersionUID = 1L;
+    private static final LabelFactory FACTORY = new LabelFactory();
+
+    private final transient FeatureMatrix matrix;
+    private final transient ImmutableOutputInfo<Label> outputs;
+    private @Nullable ImmutableFeatureMap features;
+
+    MatrixDataset(FeatureMatrix matrix) {
+        super(new SimpleDataSourceProvenance("Parasift feature matrix", FACTORY), FACTORY);
+        this.matrix = matrix;
+        MutableOutputInfo<Label> counts = FACTORY.generateInfo();
+        for (int label : matrix.label) {
+            counts.observe(new Label(matrix.labels.get(label)));
+        }
+        this.outputs = counts.generateImmutableOutputInfo();
+    }
+
+    /** Returns the matrix behind a data set of this class, and a copy of any other. Columns are the feature IDs. */
+    static FeatureMatrix matrixOf(Dataset<Label> dataset) {
+        if (dataset instanceof MatrixDataset view) {
+            return view.matrix;
+        }
+        List<String> labels = labelsOf(dataset.getOutputs());
+        ImmutableFeatureMap ids = dataset.getFeatureIDMap();
+        int rows = dataset.size();
+        int entries = 0;
+        for (Example<Label> example : dataset) {
+            entries = Math.addExact(entries, example.size());
+        }
+        int[] label = new int[rows];
+        int[] start = new int[rows + 1];
+        int[] column = new int[entries];
+        float[] value = new float[entries];
+        float[] weight = new float[rows];
+        boolean weighted = false;
+        int row = 0;
+        int size = 0;
+        for (Example<Label> example : dataset) {
+            for (Feature feature : example) {
+                int id = ids.getID(feature.getName());
+                if (id >= 0) {
+                    column[size] = id;
+                    value[size++] = (float) feature.getValue();
+                }
+            }
+            label[row] = labels.indexOf(example.getOutput().getLabel());
+            weight[row] = example.getWeight();
+            weighted |= weight[row] != 1;
+            start[++row] = size;
+        }
+        return new FeatureMatrix(
+                labels,
+                label,
+                IntStream.range(0, rows).toArray(),
+                start,
+                Arrays.copyOf(column, size),
+                Arrays.copyOf(value, size),
+                IntStream.range(0, ids.size()).asLongStream().toArray(),
+                weighted ? weight : null);
+    }
+
+    /** Returns the names of labels in the order that matrices and fits use. */
+    static List<String> labelsOf(Set<Label> domain) {
+        return domain.stream().map(Label::getLabel).sorted().toList();
+    }
+
+    /** Tribuo numbers features in the order of their names, hence the fixed width. */
+    static String name(int column) {
+        return HexFormat.of().toHexDigits(column);
+    }
+
+    @Override
+    public int size() {
+        return matrix.size();
+    }
+
+    @Override
+    public Example<Label> getExample(int row) {
+        int from = matrix.start[row];
+        String[] names = new String[matrix.start[row + 1] - from];
+        double[] values = new double[names.length];
+        for (int i = 0; i < names.length; i++) {
+            names[i] = name(matrix.column[from + i]);
+            values[i] = matrix.value[from + i];
+        }
+        Example<Label> example = new ArrayExample<>(new Label(matrix.labels.get(matrix.label[row])), names, values);
+        example.setWeight(matrix.weight == null ? 1 : matrix.weight[row]);
+        return example;
+    }
+
+    @Override
+    public List<Example<Label>> getData() {
+        return new AbstractList<>() {
+            @Override
+            public Example<Label> get(int row) {
+                return getExample(row);
+            }
+
+            @Override
+            public int size() {
+                return matrix.size();
+            }
+        };
+    }
+
+    @Override
+    public synchronized Iterator<Example<Label>> iterator() {
+        return getData().iterator();
+    }
+
+    @Override
+    public Set<Label> getOutputs() {
+        return outputs.getDomain();
+    }
+
+    @Override
+    public ImmutableOutputInfo<Label> getOutputIDInfo() {
+        return outputs;
+    }
+
+    @Override
+    public ImmutableOutputInfo<Label> getOutputInfo() {
+        return outputs;
+    }
+
+    @Override
+    public synchronized ImmutableFeatureMap getFeatureIDMap() {
+        if (features == null) {
+            MutableFeatureMap observed = new MutableFeatureMap();
+            for (int column = 0; column < matrix.columns(); column++) {
+                observed.put(new CategoricalInfo(name(column)));
+            }
+            for (int i = 0; i < matrix.start[size()]; i++) {
+                observed.add(name(matrix.column[i]), matrix.value[i]);
+            }
+            features = new ImmutableFeatureMap(observed);
+        }
+        return features;
+    }
+
+    @Override
+    public ImmutableFeatureMap getFeatureMap() {
+        return getFeatureIDMap();
+    }
+
+    @Override
+    public DatasetProvenance getProvenance() {
+        return new MatrixProvenance(this);
+    }
+
+    @Override
+    public DatasetProto serialize() {
+        return ImmutableDataset.copyDataset(this).serialize();
+    }
+
+    /** The public constructor of the superclass would build the feature map just to count the features. */
+    public static final class MatrixProvenance extends DatasetProvenance {
+        private static final long serialVersionUID = 1L;
+
+        MatrixProvenance(MatrixDataset dataset) {
+            super(
+                    dataset.getSourceProvenance(),
+                    new ListProvenance<>(),
+                    MatrixDataset.class.getName(),
+                    false,
+                    false,
+                    dataset.size(),
+                    dataset.matrix.columns(),
+                    dataset.outputs.size());
+        }
+
+        /** Called by OLCUT when it restores provenance. */
+        public MatrixProvenance(Map<String, Provenance> fields) {
+            super(fields);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+package org.parasift.train.fit;
+
+import com.oracle.labs.mlrg.olcut.config.ConfigurationData;
+import com.oracle.labs.mlrg.olcut.config.ConfigurationManager;
+import com.oracle.labs.mlrg.olcut.config.json.JsonConfigFactory;
+import com.oracle.labs.mlrg.olcut.config.property.ListProperty;
+import com.oracle.labs.mlrg.olcut.config.property.Property;
+import com.oracle.labs.mlrg.olcut.config.property.SimpleProperty;
+import java.net.MalformedURLException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import libsvm.svm;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.xgboost.XGBoostLibrary;
+import org.tribuo.Dataset;
+import org.tribuo.Model;
+import org.tribuo.Trainer;
+import org.tribuo.classification.Label;
+
+/**
+ * A Tribuo classification trainer described by an OLCUT configuration file in XML or JSON. The trainer is the component
+ * named {@code trainer}, or else the only trainer that no other component refers to. Immutable and thread-safe.
+ *
+ * <p>Reading a configuration instantiates the classes it names and can load other files. Read only files that you trust.
+ */
+public final class TrainerConfig {
+    private static final String DEFAULT_NAME = "trainer";
+
+    private final Path file;
+    private final String component;
+    private final Trainer<Label> prototype;
+
+    private TrainerConfig(Path file, String component) {
+        this.file = file;
+        this.component = component;
+        this.prototype = newTrainer();
+    }
+
+    /**
+     * Reads and checks a configuration.
+     *
+     * @param file a file ending in {@code .xml} or {@code .json}; it is read again for each call of {@link #train}
+     * @return the configuration
+     * @throws InputException if the file is missing or malformed, or does not describe exactly one trainer
+     */
+    public static TrainerConfig read(Path file) {
+        if (!Files.isRegularFile(file) || !file.toString().matches("(?s).*\\.(xml|json)")) {
+            String found = Files.exists(file) ? "unsupported file type" : "no such file";
+            throw new InputException(file.toString(), 0, found, "an OLCUT configuration ending in .xml or .json");
+        }
+        TribuoLogging.silence();
+        ConfigurationManager.addFileFormatFactory(new JsonConfigFactory());
+        try (ConfigurationManager manager = open(file)) {
+            return new TrainerConfig(file, findTrainer(file, manager));
+        }
+    }
+
+    private static ConfigurationManager open(Path file) {
+        try {
+            // OLCUT splits its argument at commas.
+            return new ConfigurationManager(file.toUri().toURL().toString().replace(",", "%2C"));
+        } catch (MalformedURLException | RuntimeException e) {
+            throw failure(file, "cannot parse", e, "an OLCUT configuration");
+        }
+    }
+
+    private static String findTrainer(Path file, ConfigurationManager manager) {
+        Set<String> trainers = new TreeSet<>();
+        Set<String> referenced = new TreeSet<>();
+        for (String name : new TreeSet<>(manager.getComponentNames())) {
+            ConfigurationData data = manager.getConfigurationData(name).orElseThrow();
+            if (Trainer.class.isAssignableFrom(type(file, data))) {
+                trainers.add(name);
+            }
+            data.getProperties().forEach((key, value) -> referenced.addAll(values(file, name + "." + key, value)));
+        }
+        if (trainers.contains(DEFAULT_NAME)) {
+            return DEFAULT_NAME;
+        }
+        trainers.removeAll(referenced);
+        if (trainers.size() != 1) {
+            throw new InputException(
+                    file.toString(),
+                    0,
+                    trainers.isEmpty() ? "no trainer" : "several trainers: " + String.join(", ", trainers),
+                    "one component of type org.tribuo.Trainer, or one named '" + DEFAULT_NAME + "'");
+        }
+        return trainers.iterator().next();
+    }
+
+    private static Class<?> type(Path file, ConfigurationData data) {
+        try {
+            return Class.forName(String.valueOf(data.getClassName()), false, TrainerConfig.class.getClassLoader());
+        } catch (ClassNotFoundException | LinkageError e) {
+            throw new InputException(
+                    file.toString(),
+                    0,
+                    "component '" + data.getName() + "' has the unknown type " + data.getClassName(),
+                    "the full name of a class on the class path");
+        }
+    }
+
+    /** OLCUT reads a JSON number or boolean as null, and would then silently use the default. */
+    private static List<String> values(Path file, String name, Property property) {
+        List<SimpleProperty> items = property instanceof ListProperty list ? list.getSimpleList() : List.of();
+        List<String> values = new ArrayList<>();
+        for (SimpleProperty item : property instanceof SimpleProperty simple ? List.of(simple) : items) {
+            if (item.getValue() == null) {
+                throw new InputException(
+                        file.toString(), 0, "property " + name + " is not a string", "a quoted value, such as \"5\"");
+            }
+            values.add(item.getValue());
+        }
+        return values;
+    }
+
+    @SuppressWarnings("unchecked") // the type of output is erased; a trainer of another type fails in train()
+    private Trainer<Label> newTrainer() {
+        try (ConfigurationManager manager = open(file)) {
+            return (Trainer<Label>) manager.lookup(component);
+        } catch (RuntimeException e) {
+            throw failure(file, "cannot create '" + component + "'", e, "properties that the class supports");
+        }
+    }
+
+    /**
+     * Trains a model with a new instance of the trainer, so the result does not depend on earlier calls.
+     *
+     * @param dataset the training data
+     * @return the trained model
+     * @throws InputException if the trainer rejects the data or its settings
+     */
+    public Model<Label> train(Dataset<Label> dataset) {
+        if (prototype.getProvenance().toString().contains("XGBoost")) { // possibly inside an ensemble
+            XGBoostLibrary.require();
+        }
+        svm.svm_set_print_string_function(progress -> {}); // LibSVM writes to standard output
+        Trainer<Label> trainer = newTrainer();
+        try {
+            return trainer.train(dataset);
+        } catch (RuntimeException e) {
+            throw failure(file, "training failed", e, "a classification trainer and settings that suit the data");
+        }
+    }
+
+    /** Returns the trainer for inspection; it is never used for training. */
+    Trainer<Label> prototype() {
+        return prototype;
+    }
+
+    /** Returns the error for a trained model that a {@code .psm} file cannot represent. */
+    InputException notExportable(String cause) {
+        return new InputException(
+                file.toString(),
+                0,
+                "cannot export the model to .psm: " + cause,
+                "other settings, or an output file ending in .tribuo");
+    }
+
+    private static InputException failure(Path file, String action, Exception cause, String expected) {
+        List<String> messages = new ArrayList<>();
+        for (Throwable link = cause; link != null; link = link.getCause()) {
+            String text = link.getMessage() == null ? link.getClass().getSimpleName() : link.getMessage();
+            String line = text.lines().findFirst().orElse("").replaceAll("(\\w+\\.)+\\w+(Exception|Error): ", "");
+            if (messages.stream().noneMatch(earlier -> earlier.contains(line))) {
+                messages.add(line);
+            }
+        }
+        InputException failure =
+                new InputException(file.toString(), 0, action + ": " + String.join(": ", messages), expected);
+        failure.initCause(cause);
+        return failure;
+    }
+
+    /** Returns the trainer's class and the file name, without directories. */
+    @Override
+    public String toString() {
+        return prototype.getClass().getSimpleName() + "(" + file.getFileName() + ")";
+    }
+}

@@ -1,0 +1,178 @@
+package org.parasift.train.tribuo;
+
+import com.oracle.labs.mlrg.olcut.provenance.ObjectProvenance;
+import com.oracle.labs.mlrg.olcut.provenance.Provenance;
+import com.oracle.labs.mlrg.olcut.provenance.primitives.StringProvenance;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Page;
+import org.parasift.features.Weighting;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.tribuo.DataSource;
+import org.tribuo.Example;
+import org.tribuo.Feature;
+import org.tribuo.Model;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.LabelFactory;
+import org.tribuo.impl.ArrayExample;
+import org.tribuo.provenance.DataSourceProvenance;
+import org.tribuo.provenance.SimpleDataSourceProvenance;
+
+/**
+ * A Tribuo data source with one example for each labelled paragraph or text of a {@link Corpus}. Features have names such as
+ * {@code word:read more} and {@code shape:chars<40}. Every example also has the feature {@code constant}, because Tribuo
+ * refuses to classify a text that has no known feature.
+ *
+ * <p>Each iteration extracts the features again. Immutable and thread-safe.
+ */
+public final class CorpusDataSource implements DataSource<Label> {
+    private static final LabelFactory FACTORY = new LabelFactory();
+
+    /** Starts the description in the provenance. With Tribuo's own provenance class, models load without Parasift. */
+    private static final String DESCRIPTION = "Parasift corpus ";
+
+    private final List<org.parasift.train.corpus.Example> rows;
+    private final FeatureExtractor extractor;
+    private final DataSourceProvenance provenance;
+
+    /**
+     * Creates a source for all rows of a corpus, except those marked as unsure.
+     *
+     * @param corpus the labelled data
+     * @param recipe the features to extract
+     * @throws IllegalArgumentException if the recipe needs IDF weights or other learned knowledge
+     */
+    public CorpusDataSource(Corpus corpus, FeatureRecipe recipe) {
+        this(corpus, corpus.counted(), recipe);
+    }
+
+    /**
+     * Creates a source for some rows of a corpus, such as a fold of a {@link org.parasift.train.corpus.Split}.
+     *
+     * @param corpus the labelled data
+     * @param rows the rows to use; those marked as unsure are skipped
+     * @param recipe the features to extract
+     * @throws IllegalArgumentException if the recipe needs IDF weights or other learned knowledge
+     */
+    public CorpusDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureRecipe recipe) {
+        this.rows = rows.stream().filter(row -> row.counts()).toList();
+        this.extractor = NamedFeatures.compile(recipe);
+        String files = corpus.hashes().toString().replace('\n', ' ');
+        this.provenance = new SimpleDataSourceProvenance(DESCRIPTION + files + "\n" + recipe, FACTORY);
+    }
+
+    /**
+     * Reads labelled data with the default column names and the {@linkplain #defaultRecipe default recipe}.
+     *
+     * @param data a file or folder that {@code parasift train} accepts
+     * @return the source
+     * @throws IOException if reading fails
+     * @throws org.parasift.train.corpus.InputException if the data is malformed
+     */
+    public static CorpusDataSource read(Path data) throws IOException {
+        Corpus corpus = CorpusReader.read(data, CsvColumns.USUAL, false);
+        return new CorpusDataSource(corpus, defaultRecipe(corpus));
+    }
+
+    /**
+     * Returns {@link FeatureRecipe#articles()} for articles, and words and word pairs for plain texts.
+     *
+     * @param corpus the labelled data
+     * @return a recipe without IDF weights
+     */
+    public static FeatureRecipe defaultRecipe(Corpus corpus) {
+        return corpus.plain() ? FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2) : FeatureRecipe.articles();
+    }
+
+    /**
+     * Returns the recipe recorded in a model's provenance.
+     *
+     * @param model a model trained on a source of this class, or saved by {@code parasift train}
+     * @return the recipe
+     * @throws IllegalArgumentException if the model was trained on other data
+     */
+    public static FeatureRecipe recipeOf(Model<?> model) {
+        return recipeIn(model.getProvenance().getDatasetProvenance())
+                .orElseThrow(() -> new IllegalArgumentException("the model was not trained on a CorpusDataSource"));
+    }
+
+    /** Splitters and views nest the provenance of their source. */
+    private static Optional<FeatureRecipe> recipeIn(Provenance provenance) {
+        if (provenance instanceof StringProvenance text && text.getValue().startsWith(DESCRIPTION)) {
+            return Optional.of(FeatureRecipe.parse(
+                    text.getValue().substring(text.getValue().indexOf('\n'))));
+        }
+        return provenance instanceof ObjectProvenance object
+                ? StreamSupport.stream(object.spliterator(), false)
+                        .flatMap(field -> recipeIn(field.getB()).stream())
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /**
+     * Creates unlabelled examples for prediction.
+     *
+     * @param article the article to classify
+     * @param recipe the recipe that the model was trained with; see {@link #recipeOf}
+     * @return one example for each paragraph, in order
+     */
+    public static List<Example<Label>> examples(Article article, FeatureRecipe recipe) {
+        FeatureExtractor extractor = NamedFeatures.compile(recipe);
+        Page page = new Page();
+        page.open(article, extractor.tokenizer());
+        return IntStream.range(0, article.paragraphs().size())
+                .mapToObj(paragraph -> example(LabelFactory.UNKNOWN_LABEL, extractor, page, paragraph))
+                .toList();
+    }
+
+    private static Example<Label> example(Label label, FeatureExtractor extractor, Page page, int paragraph) {
+        List<Feature> features = NamedFeatures.of(extractor, page, paragraph, "");
+        features.add(new Feature("constant", 1));
+        return new ArrayExample<>(label, features);
+    }
+
+    @Override
+    public Iterator<Example<Label>> iterator() {
+        Iterator<org.parasift.train.corpus.Example> remaining = rows.iterator();
+        return new Iterator<>() {
+            private final Page page = new Page();
+            private @Nullable Article open;
+
+            @Override
+            public boolean hasNext() {
+                return remaining.hasNext();
+            }
+
+            @Override
+            public Example<Label> next() {
+                var row = remaining.next();
+                if (!row.article().equals(open)) {
+                    open = row.article();
+                    page.open(open, extractor.tokenizer());
+                }
+                return example(new Label(row.label()), extractor, page, row.paragraph());
+            }
+        };
+    }
+
+    @Override
+    public LabelFactory getOutputFactory() {
+        return FACTORY;
+    }
+
+    @Override
+    public DataSourceProvenance getProvenance() {
+        return provenance;
+    }
+}

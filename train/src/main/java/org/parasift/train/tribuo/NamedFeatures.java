@@ -1,0 +1,41 @@
+package org.parasift.train.tribuo;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
+import org.tribuo.Feature;
+
+/** Extracts the features of a paragraph as Tribuo features with readable names. */
+final class NamedFeatures {
+    private NamedFeatures() {}
+
+    /** Rejects IDF, which depends on the training data and would not be stored in a Tribuo model. */
+    static FeatureExtractor compile(FeatureRecipe recipe) {
+        if (recipe.weighting().idf()) {
+            throw new IllegalArgumentException(
+                    "recipe with idf=yes (expected idf=no; Tribuo's IDFTransformation can weight the data set)");
+        }
+        return recipe.compile();
+    }
+
+    /** Returns a new list, sorted by name. */
+    static List<Feature> of(FeatureExtractor extractor, Page page, int paragraph, String prefix) {
+        FeatureVector vector = new FeatureVector();
+        FeatureNames names = new FeatureNames();
+        extractor.extract(page, paragraph, vector);
+        extractor.extract(page, paragraph, names);
+        SortedMap<String, Double> values = new TreeMap<>();
+        for (int i = 0; i < vector.size(); i++) {
+            values.merge(prefix + names.name(vector.key(i)), (double) vector.value(i), Double::sum);
+        }
+        List<Feature> features = new ArrayList<>();
+        values.forEach((name, value) -> features.add(new Feature(name, value)));
+        return features;
+    }
+}

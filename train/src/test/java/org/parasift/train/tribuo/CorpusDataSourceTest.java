@@ -1,0 +1,94 @@
+package org.parasift.train.tribuo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Weighting;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.fit.SolverTrainer;
+import org.parasift.train.fit.TrainerSpec;
+import org.tribuo.Example;
+import org.tribuo.Feature;
+import org.tribuo.Model;
+import org.tribuo.MutableDataset;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.evaluation.LabelEvaluator;
+import org.tribuo.classification.mnb.MultinomialNaiveBayesTrainer;
+import org.tribuo.evaluation.TrainTestSplitter;
+
+class CorpusDataSourceTest {
+    private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
+
+    @Test
+    void trainingAndPredictionGetTheSameFeatures() throws IOException {
+        Corpus seeds = CorpusReader.readSeeds(SEEDS);
+        List<Example<Label>> examples = new MutableDataset<>(CorpusDataSource.read(SEEDS)).getData();
+        assertThat(examples).hasSameSizeAs(seeds.counted());
+        for (int r = 0; r < examples.size(); r += 7) {
+            var row = seeds.counted().get(r);
+            assertThat(examples.get(r).getOutput().getLabel()).isEqualTo(row.label());
+            assertThat(examples.get(r))
+                    .containsExactlyElementsOf(CorpusDataSource.examples(row.article(), FeatureRecipe.articles())
+                            .get(row.paragraph()))
+                    .noneMatch(feature -> feature.getName().startsWith("key:"));
+        }
+    }
+
+    @Test
+    void aModelKnowsItsRecipeAndClassifiesUnknownWords() throws IOException {
+        CorpusDataSource source = new CorpusDataSource(CorpusReader.readSeeds(SEEDS), FeatureRecipe.texts());
+        Model<Label> model = new MultinomialNaiveBayesTrainer()
+                .train(new MutableDataset<>(new TrainTestSplitter<>(source, 1).getTrain()));
+        assertThat(CorpusDataSource.recipeOf(model)).isEqualTo(FeatureRecipe.texts());
+        assertThat(model.predict(CorpusDataSource.examples(Article.of("a", List.of("zzzz")), FeatureRecipe.texts())))
+                .hasSize(1);
+    }
+
+    @Test
+    void idfIsRefused() {
+        assertThatThrownBy(() ->
+                        new CorpusDataSource(Corpus.EMPTY, FeatureRecipe.texts().with(Weighting.TFIDF)))
+                .hasMessageContaining("idf=no");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"logistic", "liblinear(loss=svm)", "naive-bayes"})
+    void ourSolversTrainOnAnyDatasetAndSurviveSerialization(String solver) throws IOException {
+        MutableDataset<Label> data = new MutableDataset<>(CorpusDataSource.read(SEEDS));
+        Model<Label> model = new SolverTrainer(TrainerSpec.parse(solver), 1).train(data);
+        assertThat(new LabelEvaluator().evaluate(model, data).accuracy()).isGreaterThan(0.9);
+        Model<Label> restored = Model.deserialize(model.serialize()).castModel(Label.class);
+        assertThat(restored.getProvenance()).isEqualTo(model.getProvenance());
+        assertThat(restored.getTopFeatures(5))
+                .isEqualTo(model.getTopFeatures(5))
+                .containsOnlyKeys("on-topic", "spam");
+        for (Example<Label> example : data) {
+            assertThat(restored.predict(example).getOutput().getScore())
+                    .isCloseTo(model.predict(example).getOutput().getScore(), within(1e-12));
+        }
+    }
+
+    @Test
+    void thePipelineCountsTaggedNgrams() {
+        NgramPipeline pipeline = new NgramPipeline(2, Weighting.Tf.COUNT, false);
+        assertThat(pipeline.process("title", "More, more"))
+                .extracting(Feature::getName, Feature::getValue)
+                .contains(tuple("title-word:more", 2.0));
+        assertThat(pipeline.process("", "Read\nmore"))
+                .extracting(Feature::getName)
+                .containsExactly("word:more", "word:read", "word:read more");
+        assertThat(pipeline.process("", "")).isEmpty();
+        assertThat(pipeline.getProvenance().getConfiguredParameters()).containsOnlyKeys("maxOrder", "tf", "normalize");
+    }
+}
