@@ -1,43 +1,81 @@
 package org.parasift.features;
 
+import java.util.Arrays;
+import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.Stemmer;
 import org.parasift.features.text.Vocabulary;
+import org.parasift.features.text.WordLists;
+import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
-/** Extracts one sparse vector for a whole article and its title. Reusable and owned by one thread. */
+/**
+ * Extracts one sparse vector of word stems for a whole article and its title. Reusable and owned by one thread.
+ *
+ * <p>The title and the lead count most. Lines that are not prose, such as menus and teasers, count little and do not push
+ * the lead down, so a whole page gives nearly the same vector as its story. Stored topic models depend on these constants.
+ */
 public final class ArticleWords {
-    /** Each word of the title counts as this many words of the text. */
-    private static final float TITLE_COUNT = 3;
+    private static final float TITLE_WEIGHT = 2;
 
+    /** The weight of a line of at least {@link #LINE_TOKENS} tokens that is not prose, such as a headline. */
+    private static final float LINE_WEIGHT = 0.3f;
+
+    /** The weight of a shorter line, such as a menu item. */
+    private static final float FRAGMENT_WEIGHT = 0.05f;
+
+    private static final int LINE_TOKENS = 5;
+
+    /** A line of this many tokens is prose even without final punctuation. */
+    private static final int PROSE_TOKENS = 25;
+
+    /** A token has half the weight after this many tokens of prose. */
+    private static final float HALF_WEIGHT_TOKENS = 100;
+
+    /** Reading stops after this many tokens of prose. */
+    private static final int MAX_TOKENS = 1200;
+
+    /** Added to the squared norm, so that a text with few known words has a short vector and an uncertain prediction. */
+    private static final double NORM_SMOOTHING = 20;
+
+    private final FeatureVector counts = new FeatureVector();
     private final FeatureVector vector = new FeatureVector();
-    private final Tokens tokens = new Tokens();
+    private final Tokens titleTokens = new Tokens();
+    private char[] titleChars = new char[256];
+    private float[] wordWeights = new float[512];
 
     /** Creates an extractor. */
     public ArticleWords() {}
 
     /**
-     * Counts the words of an article.
+     * Counts the word stems of an article, weighted by position. Stop words and numbers are skipped.
      *
      * @param page the open article
      * @param title the article's title, or an empty string
-     * @return the counts, valid until the next call
+     * @return the weighted counts, valid until the next call
      */
     public FeatureVector count(Page page, String title) {
-        vector.clear();
+        counts.clear();
+        ArticleText text = page.text();
         Vocabulary vocabulary = page.vocabulary();
-        for (int word = 0; word < vocabulary.size(); word++) {
-            vector.add(NGrams.wordKey(vocabulary.hash(word)), vocabulary.count(word));
+        weighWords(text, vocabulary);
+        // Words are numbered by first occurrence, so the first without weight marks where reading stopped.
+        for (int word = 0; word < vocabulary.size() && wordWeights[word] > 0; word++) {
+            if ((vocabulary.lists(word) & WordLists.STOP) == 0) {
+                add(text.chars(), text.tokens(), vocabulary.firstToken(word), wordWeights[word]);
+            }
         }
-        tokens.clear();
-        Tokenizer.standard().tokenize(title, 0, title.length(), tokens);
-        for (int i = 0; i < tokens.size(); i++) {
-            vector.add(NGrams.wordKey(tokens.hash(i)), TITLE_COUNT);
+        tokenize(title);
+        for (int i = 0; i < titleTokens.size(); i++) {
+            if ((WordLists.of(titleTokens.hash(i)) & WordLists.STOP) == 0) {
+                add(titleChars, titleTokens, i, TITLE_WEIGHT);
+            }
         }
-        return vector;
+        return counts;
     }
 
     /**
-     * Computes the L2-normalized tf-idf vector of an article.
+     * Computes the tf-idf vector of an article: the square root of each count times its idf, scaled to a length below 1.
      *
      * @param page the open article
      * @param title the article's title, or an empty string
@@ -45,7 +83,70 @@ public final class ArticleWords {
      * @return the vector, valid until the next call
      */
     public FeatureVector weigh(Page page, String title, Idf idf) {
-        count(page, title).weigh(Weighting.TFIDF, idf);
+        count(page, title).find(idf.table());
+        double squares = NORM_SMOOTHING;
+        for (int i = 0; i < counts.size(); i++) {
+            double weight = idf.weight(counts.row(i) - 1);
+            squares += counts.value(i) * weight * weight;
+        }
+        vector.clear();
+        for (int i = 0; i < counts.size(); i++) {
+            if (counts.row(i) > 0) {
+                vector.add(
+                        counts.key(i), (float) (Math.sqrt(counts.value(i) / squares) * idf.weight(counts.row(i) - 1)));
+            }
+        }
         return vector;
+    }
+
+    private void weighWords(ArticleText text, Vocabulary vocabulary) {
+        if (wordWeights.length < vocabulary.size()) {
+            wordWeights = new float[2 * vocabulary.size()];
+        }
+        Arrays.fill(wordWeights, 0, vocabulary.size(), 0);
+        int position = 0;
+        for (int p = 0; p < text.paragraphs(); p++) {
+            int size = text.endToken(p) - text.firstToken(p);
+            boolean prose = size >= PROSE_TOKENS || (size >= LINE_TOKENS && endsSentence(text, p));
+            float weight = prose ? 1 : size >= LINE_TOKENS ? LINE_WEIGHT : FRAGMENT_WEIGHT;
+            for (int t = text.firstToken(p); t < text.endToken(p) && position < MAX_TOKENS; t++) {
+                wordWeights[vocabulary.at(t)] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
+                position += prose ? 1 : 0;
+            }
+        }
+    }
+
+    private static boolean endsSentence(ArticleText text, int paragraph) {
+        int last = text.end(paragraph) - 1;
+        while (last > text.start(paragraph) && "\"'”’)".indexOf(text.chars()[last]) >= 0) {
+            last--;
+        }
+        return ".!?".indexOf(text.chars()[last]) >= 0;
+    }
+
+    private void tokenize(String title) {
+        if (titleChars.length < title.length()) {
+            titleChars = new char[title.length()];
+        }
+        title.getChars(0, title.length(), titleChars, 0);
+        titleTokens.clear();
+        Tokenizer.standard().tokenize(titleChars, 0, Tokenizer.normalize(titleChars, 0, title.length()), titleTokens);
+    }
+
+    private void add(char[] chars, Tokens tokens, int token, float weight) {
+        if (tokens.kind(token) == TokenKind.WORD) {
+            long key = key(chars, tokens, token);
+            if (key != 0) {
+                counts.add(key, weight);
+            }
+        }
+    }
+
+    /** Returns the key of a word's stem, or 0. The stemmer rejects two-letter words, but EU, UK and UN are evidence. */
+    private static long key(char[] chars, Tokens tokens, int token) {
+        long stem = tokens.end(token) - tokens.start(token) == 2
+                ? tokens.hash(token)
+                : Stemmer.keyOfWord(chars, tokens, token);
+        return stem == 0 ? 0 : NGrams.wordKey(stem);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.parasift.train.topic.TopicData;
 
 /**
  * Lists label files whose rows refer to articles by id and contain no text.
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
     private static final String SUBJECTS = "subjects.csv";
 
-    /** None. */
+    /** No label files. */
     public static final LabelFiles NONE = new LabelFiles(List.of(), Optional.empty());
 
     public LabelFiles {
@@ -39,7 +40,7 @@ public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
         }
     }
 
-    /** Treats a file named {@code subjects.csv} as article topics and all others as paragraph labels. */
+    /** Treats a file named {@code subjects.csv} as article topics, skips {@code topics.csv}, and treats all others as paragraph labels. */
     public static LabelFiles of(List<Path> files) {
         List<Path> actual = files.stream()
                 .map(file -> file.getParent() == null
@@ -47,8 +48,16 @@ public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
                         : locate(file.getParent()).resolve(file.getFileName()))
                 .toList();
         return new LabelFiles(
-                actual.stream().filter(file -> !file.endsWith(SUBJECTS)).toList(),
+                actual.stream()
+                        .filter(file -> !file.endsWith(SUBJECTS) && !file.endsWith(TopicData.LABELS))
+                        .toList(),
                 actual.stream().filter(file -> file.endsWith(SUBJECTS)).findFirst());
+    }
+
+    /** Returns the folder with the topic model's label files, if {@code topics.csv} is next to {@code subjects.csv}. */
+    public Optional<Path> topicFolder() {
+        return subjects.filter(file -> Files.exists(file.resolveSibling(TopicData.LABELS)))
+                .map(file -> file.resolveSibling(""));
     }
 
     private static Path locate(Path folder) {

@@ -1,0 +1,15 @@
+package org.parasift.train.topic;
+
+/**
+ * An article with a topic label.
+ *
+ * @param id the article's id
+ * @param site the site's domain
+ * @param section the site's section, such as {@code sport}, or an empty string
+ * @param title the title, or an empty string
+ * @param text the text, one paragraph per line
+ * @param label the topic
+ * @param weight the weight in training
+ */
+public record TopicArticle(
+        String id, String site, String section, String title, String text, TopicLabel label, double weight) {}

@@ -1,0 +1,169 @@
+package org.parasift.train.topic;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Hashes;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.SubjectTable;
+import org.parasift.train.io.Decompression;
+
+/**
+ * Articles with topic labels.
+ *
+ * @param articles in file order
+ * @param hashes the SHA-256 of each file that was read, by name
+ */
+public record TopicData(List<TopicArticle> articles, SortedMap<String, String> hashes) {
+    /** The training articles from outlets worldwide, relative to the data folder. */
+    public static final String POOL = "topics/news-pool.jsonl.xz";
+
+    /** The development set, relative to the data folder. It is never trained on. */
+    public static final String DEVELOPMENT = "topics/topics-dev.jsonl.xz";
+
+    /** The name of the label file that adds to and overrides the other topic labels. */
+    public static final String LABELS = "topics.csv";
+
+    /** AllSides articles outnumber the others, and nearly all are US politics. */
+    private static final double ALLSIDES_WEIGHT = 0.4;
+
+    /** A label taken from the site's section is less reliable than one given after reading. */
+    private static final double SECTION_WEIGHT = 0.5;
+
+    private static final Map<String, TopicLabel> SPELLINGS = new TreeMap<>(Map.of(
+            "geopolitics", TopicLabel.GEOPOLITICS,
+            "borderline", TopicLabel.BORDERLINE,
+            "mixed", TopicLabel.BORDERLINE,
+            "other", TopicLabel.OTHER));
+
+    /** Copies the collections. */
+    public TopicData {
+        articles = List.copyOf(articles);
+        hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
+    }
+
+    /**
+     * Reads the labelled articles of {@link #POOL} whose licence permits training, and those of {@code
+     * articles-raw.jsonl.gz}. The articles of {@code articles-dev.csv} are held out for checking the threshold.
+     *
+     * @param data the data folder
+     * @param labels the folder with {@link #LABELS} and {@code subjects.csv}
+     * @return the training data
+     * @throws InputException if a file is malformed, or a label names no trainable article
+     * @throws IOException if a file cannot be read
+     */
+    public static TopicData training(Path data, Path labels) throws IOException {
+        SortedMap<String, String> hashes = new TreeMap<>();
+        Map<String, String> subjects = labels(labels.resolve("subjects.csv"), hashes);
+        Map<String, String> unused = new LinkedHashMap<>(labels(labels.resolve(LABELS), hashes));
+        Set<String> heldOut =
+                CorpusReader.readCsv(data.resolve("articles-dev.csv"), CsvColumns.USUAL).examples().stream()
+                        .map(row -> row.article().id())
+                        .collect(Collectors.toSet());
+        List<TopicArticle> articles = new ArrayList<>();
+        read(data.resolve(POOL), hashes, json -> {
+            if (json.path("may_train").asBoolean()) {
+                String own = unused.remove(json.path("id").asText());
+                boolean read = own != null || json.path("topic_source").asText().equals("model-labelled");
+                add(articles, json, own != null ? own : json.path("topic").asText(""), read ? 1 : SECTION_WEIGHT);
+            }
+        });
+        read(data.resolve("articles-raw.jsonl.gz"), hashes, json -> {
+            String id = json.path("id").asText();
+            String own = unused.remove(id);
+            if (!heldOut.contains(id)) {
+                add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), ALLSIDES_WEIGHT);
+            }
+        });
+        if (!unused.isEmpty()) {
+            String id = unused.keySet().iterator().next();
+            throw new InputException(
+                    labels.resolve(LABELS).toString(), 0, "article " + id, "the id of a trainable article");
+        }
+        return new TopicData(articles, hashes);
+    }
+
+    /**
+     * Reads {@link #DEVELOPMENT}.
+     *
+     * @param data the data folder
+     * @return the development set
+     * @throws InputException if the file is malformed
+     * @throws IOException if the file cannot be read
+     */
+    public static TopicData development(Path data) throws IOException {
+        SortedMap<String, String> hashes = new TreeMap<>();
+        List<TopicArticle> articles = new ArrayList<>();
+        read(
+                data.resolve(DEVELOPMENT),
+                hashes,
+                json -> add(articles, json, json.path("topic").asText(""), 1));
+        return new TopicData(articles, hashes);
+    }
+
+    private static Map<String, String> labels(Path file, Map<String, String> hashes) throws IOException {
+        SubjectTable table = SubjectTable.read(file, List.copyOf(SPELLINGS.keySet()));
+        hashes.put(file.getFileName().toString(), table.hash());
+        return table.subjects();
+    }
+
+    /** Adds an article if it has a label. */
+    private static void add(List<TopicArticle> articles, JsonNode json, String topic, double weight) {
+        TopicLabel label = SPELLINGS.get(topic);
+        if (label == null) {
+            return;
+        }
+        articles.add(new TopicArticle(
+                json.path("id").asText(),
+                json.path("site").asText(""),
+                json.path("kind").asText(""),
+                json.path("title").asText(""),
+                json.path("text").asText(),
+                label,
+                weight));
+    }
+
+    private static void read(Path file, Map<String, String> hashes, Consumer<JsonNode> records) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        hashes.put(file.getFileName().toString(), Hashes.sha256(bytes));
+        long line = 1;
+        try (InputStream in = Decompression.open(
+                        new ByteArrayInputStream(bytes), file.toString(), Decompression.USUAL_RATIO);
+                MappingIterator<JsonNode> lines =
+                        new ObjectMapper().readerFor(JsonNode.class).readValues(in)) {
+            for (; lines.hasNextValue(); line++) {
+                JsonNode json = lines.nextValue();
+                if (!json.path("id").isTextual() || !json.path("text").isTextual()) {
+                    throw new InputException(file.toString(), line, "no id or no text", "an object with both");
+                }
+                // In the AllSides collection, which has no topic_source, "topic" is the collection's own tag.
+                String topic = json.path("topic").asText("");
+                if (json.hasNonNull("topic_source") && !SPELLINGS.containsKey(topic)) {
+                    throw new InputException(
+                            file.toString(), line, "topic '" + topic + "'", "geopolitics, borderline or other");
+                }
+                records.accept(json);
+            }
+        } catch (JacksonException e) {
+            throw new InputException(file.toString(), line, "invalid JSON", "one object per line");
+        }
+    }
+}

@@ -1,0 +1,18 @@
+package org.parasift.train.topic;
+
+import java.util.Locale;
+
+/** The labelled topic of an article. */
+public enum TopicLabel {
+    /** Relations between states, armed conflict, or a struggle for national power reported as world news. */
+    GEOPOLITICS,
+    /** A domestic story with a foreign side, a disaster reported as world news, or a doubtful case. */
+    BORDERLINE,
+    /** Any other topic. */
+    OTHER;
+
+    /** {@return the spelling used in data files} */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,79 @@
+package org.parasift.train.topic;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.parasift.features.ArticleWords;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
+import org.parasift.token.Tokenizer;
+
+/**
+ * The groups of related words in {@code word-groups.txt}. Each group has one learned weight that is added to the weights of
+ * its words, so an armed group or a sport that is missing from the training data still counts as evidence.
+ */
+final class WordGroups {
+    private static final String COUNTRIES = "[countries]";
+
+    private final List<String> names = new ArrayList<>();
+    private final Map<Long, Integer> groups = new HashMap<>();
+    private final Set<Long> countries = new HashSet<>();
+
+    WordGroups() {
+        Page page = new Page();
+        ArticleWords extractor = new ArticleWords();
+        String group = "";
+        for (String line : resource().lines().toList()) {
+            if (line.startsWith("[")) {
+                group = line;
+                if (!group.equals(COUNTRIES)) {
+                    names.add(group);
+                }
+            } else if (!line.startsWith("#")) {
+                page.open(line, Tokenizer.standard());
+                FeatureVector words = extractor.count(page, "");
+                for (int i = 0; i < words.size(); i++) {
+                    if (group.equals(COUNTRIES)) {
+                        countries.add(words.key(i));
+                    } else {
+                        groups.put(words.key(i), names.size() - 1);
+                    }
+                }
+            }
+        }
+    }
+
+    int size() {
+        return names.size();
+    }
+
+    /** Returns the feature keys of all words in a group. */
+    Set<Long> keys() {
+        return groups.keySet();
+    }
+
+    /** Returns the number of a word's group, or -1. */
+    int groupOf(long key) {
+        return groups.getOrDefault(key, -1);
+    }
+
+    boolean isCountry(long key) {
+        return countries.contains(key);
+    }
+
+    private static String resource() {
+        try (InputStream in = Objects.requireNonNull(WordGroups.class.getResourceAsStream("word-groups.txt"))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

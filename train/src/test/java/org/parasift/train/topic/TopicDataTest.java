@@ -1,0 +1,85 @@
+package org.parasift.train.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.news.LabelFiles;
+
+/** The files are not compressed, since compression is detected by content. */
+class TopicDataTest {
+    @TempDir
+    Path folder;
+
+    @BeforeEach
+    void writeData() throws IOException {
+        Files.createDirectory(folder.resolve("topics"));
+        write(TopicData.POOL, """
+                {"id":"read","text":"a","may_train":true,"topic":"geopolitics","topic_source":"model-labelled"}
+                {"id":"section","text":"b","may_train":true,"topic":"other","topic_source":"section"}
+                {"id":"added","text":"c","may_train":true,"topic":null,"topic_source":null}
+                {"id":"unlabelled","text":"d","may_train":true,"topic":null,"topic_source":null}
+                {"id":"unlicensed","text":"e","may_train":false,"topic":"other","topic_source":"section"}
+                """);
+        write("articles-raw.jsonl.gz", """
+                {"id":"mixed","text":"f","topic":"trade"}
+                {"id":"overridden","text":"g","topic":"world"}
+                {"id":"held-out","text":"h","topic":"world"}
+                """);
+        write("articles-dev.csv", "article,paragraph,label,text\nheld-out,0,on-topic,h\n");
+        write("subjects.csv", "article,subject\nmixed,mixed\noverridden,geopolitics\nheld-out,geopolitics\n");
+        write(TopicData.LABELS, "article,subject\nadded,other\noverridden,borderline\n");
+    }
+
+    private void write(String name, String text) throws IOException {
+        Files.writeString(folder.resolve(name), text);
+    }
+
+    @Test
+    void joinsTrainableArticlesWithTheirLabels() throws IOException {
+        TopicData data = TopicData.training(folder, folder);
+        assertThat(data.articles().stream()
+                        .map(one -> one.id() + " " + one.label().text() + " " + one.weight()))
+                .containsExactly(
+                        "read geopolitics 1.0",
+                        "section other 0.5",
+                        "added other 1.0",
+                        "mixed borderline 0.4",
+                        "overridden borderline 0.4");
+        assertThat(TopicTraining.manifest(data))
+                .containsEntry("topic.articles.other", "2")
+                .containsKey("topic.sha256.topics.csv");
+    }
+
+    @Test
+    void aLabelCannotMakeAnUnlicensedArticleTrainable() throws IOException {
+        write(TopicData.LABELS, "article,subject\nunlicensed,other\n");
+        assertThatThrownBy(() -> TopicData.training(folder, folder))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("topics.csv", "unlicensed");
+    }
+
+    @Test
+    void malformedRecordsAreReportedWithTheirLine() throws IOException {
+        String first = "{\"id\":\"a\",\"text\":\"a\"}\n";
+        write(
+                TopicData.DEVELOPMENT,
+                first + "{\"id\":\"b\",\"text\":\"b\",\"topic\":\"sport\",\"topic_source\":\"x\"}");
+        assertThatThrownBy(() -> TopicData.development(folder)).hasMessageContainingAll("jsonl.xz:2", "sport");
+        write(TopicData.DEVELOPMENT, first + "{\"id\":");
+        assertThatThrownBy(() -> TopicData.development(folder)).hasMessageContainingAll("jsonl.xz:2", "JSON");
+    }
+
+    @Test
+    void topicLabelsAreNotTakenForParagraphLabels() throws IOException {
+        LabelFiles files = LabelFiles.in(folder);
+        assertThat(files.paragraphs()).doesNotContain(folder.resolve(TopicData.LABELS));
+        assertThat(files.topicFolder()).contains(folder);
+    }
+}
