@@ -71,6 +71,7 @@ class EveryArticleTest {
         a.json | {"asia": [{"text": "%"}], "none": [], "europe": [{"text": "%"}, {"text": "%"}]}
         a.json | {"message": "ok", "data": {"articles": [{"body": "%"}, {"body": "%"}]}}
         a.json | [{"articles": [{"text": "%"}]}, {"articles": []}, {"articles": [{"text": "%"}]}]
+        a.json | [{"content": {"rendered": "%"}, "title": {"rendered": "T"}, "excerpt": {"rendered": "The envoys of both countries met on Monday to discuss the terms of a lasting ceasefire."}}]
         a.json | [[{"text": "%"}], [{"text": "%"}]]
         a.json | {"a": {"b": {"c": {"d": {"e": {"text": "%"}}}}}}
         a.json | {"body": {"summary": ["%"], "sections": [{"paragraphs": ["More."]}]}}

@@ -109,6 +109,7 @@ final class ArticleFields {
             return;
         }
         known = true;
+wholeTexts |= options.apart() && isAmbiguous(names);
         boolean numbered =
                 !paragraph.isEmpty() && (asked || ArticleRows.number(values.getOrDefault(Field.PARAGRAPH, "")) >= 0);
         inArticles = !wholeTexts && names.containsKey(Field.ARTICLE) && (inOrder || numbered);

@@ -29,7 +29,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
 
     /** Names of fields for the value of the object they stand in, as WordPress, Drupal and converters of XML write them. */
-    private static final Set<String> VALUES =
+    static final Set<String> VALUES =
             Set.of("rendered", "value", "#text", "_text", "$t", "__cdata", "$", "blocks", "sections");
 
     public FieldNames {

@@ -276,7 +276,7 @@ final class JsonFields {
         return name.equals(textName)
                 || plain.equals(Field.TEXT.usual())
                 || Field.TEXT.others().contains(plain)
-                || (!otherText.isEmpty() && name.equals(otherText.get(otherText.size() - 1)));
+                || (!otherText.isEmpty() && name.equals(otherText.get(otherText.size() - 1)) && !FieldNames.VALUES.contains(name));
     }
 
     /** Returns the path of the text that {@link #find} found in this object. */

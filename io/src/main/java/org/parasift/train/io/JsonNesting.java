@@ -155,7 +155,7 @@ final class JsonNesting {
                     collect(value, path.subList(1, path.size()), found);
                 }
             } else {
-                int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(member.getKey(), value)).length();
+                int length = length(member.getKey(), value);
                 boolean text = length >= (hasTitle(node) ? 1 : ARTICLE_CHARS) && fields.isTextName(member.getKey());
                 article |= text && path.isEmpty();
                 if (!text) {
@@ -168,7 +168,14 @@ final class JsonNesting {
         }
     }
 
-    static boolean hasTitle(JsonNode node) {
+    /** Returns the length of a text, which may be in parts or wrapped, as in {@code {"rendered": "…"}}. */
+ private static int length(String name, JsonNode value) {
+  int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(name, value)).length();
+  return length > 0 || !value.isObject() ? length
+    : FieldNames.VALUES.stream().map(value::path).filter(JsonNode::isTextual).mapToInt(text -> text.asText().length()).sum();
+ }
+
+ static boolean hasTitle(JsonNode node) {
         return node.has("title") || node.has("headline");
     }
 }

@@ -31,7 +31,7 @@ public final class Notices implements Serializable {
     public void add(String kind, String place) {
         Places places = byKind.computeIfAbsent(kind, key -> new Places());
         places.count++;
-        if (places.first.size() < PLACES) {
+        if (places.first.size() < PLACES && !places.first.contains(place)) {
             places.first.add(place);
         }
     }

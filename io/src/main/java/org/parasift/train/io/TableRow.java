@@ -76,7 +76,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
                 new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of(), "");
     }
 
-    /** Creates a row from the top-level members of an object. A nested text gets a column of its own. */
+    /** Creates a row from the top-level members of an object. A nested text moves to a column of its own. */
     public static TableRow of(JsonObject object) {
         List<String> names = new ArrayList<>();
         List<String> cells = new ArrayList<>();
@@ -95,6 +95,9 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
                                 .substring(start, (int) parser.currentLocation().getCharOffset())
                         : token;
                 text = start == object.start() ? cells.size() : text;
+ if (start < object.start() && object.end() <= start + literal.length()) {
+  literal = literal.substring(0, object.start() - start) + "null" + literal.substring(object.end() - start);
+ }
                 literals.add(literal);
                 cells.add(string ? token : value == JsonToken.VALUE_NULL ? "" : literal);
             }

@@ -16,7 +16,7 @@ final class XmlFields {
     private static final Set<String> EXCLUDED = TextLines.names("teiheader head comments");
 
     /** These hold the value of the element that they belong to, as in Atom's link, category and author. */
-    private static final Set<String> VALUES = TextLines.names("href term name");
+    private static final Set<String> VALUES = TextLines.names("href term name value");
 
     private final Map<String, StringJoiner> values = new LinkedHashMap<>();
     private final Predicate<Element> skipped;

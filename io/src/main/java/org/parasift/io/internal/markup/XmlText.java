@@ -52,12 +52,17 @@ public final class XmlText {
 
     /** A blank line between others, or a line that is longer than programs wrap, and another one. */
     private static final Pattern PLAIN_LINES =
-            Pattern.compile("\\S[ \\t]*\\R[ \\t]*\\R\\s*\\S|.{121}\\R\\s*\\S|\\S[ \\t]*\\R.{121}");
+            Pattern.compile("\\S[ \\t]*\\n[ \\t]*\\n\\s*\\S|.{121}\\n\\s*\\S|\\S[ \\t]*\\n.{121}");
+
+ private static final Pattern SENTENCE_BREAK = Pattern.compile("[.!?。\"”][ \\t]*+\\n\\S");
+ private static final Pattern CONTINUATION = Pattern.compile("\\n[ \\t\\p{Ll}]");
 
     /** What tells about a text. */
     private static final Set<String> ABOUT = TextLines.names("teiheader fw meta metadata docdata pubdata comments");
 
-    private XmlText() {}
+    private static final Pattern LINE_END = Pattern.compile("\\R");
+
+private XmlText() {}
 
     /** An article with its id, which may be empty, and its other columns. */
     public record Article(String id, String text, Map<String, String> fields) {
@@ -217,7 +222,7 @@ public final class XmlText {
 
         /** Adds text; lines that no program has wrapped are paragraphs. */
         private void add(TextNode words) {
-            String all = words.getWholeText();
+            String all = LINE_END.matcher(words.getWholeText()).replaceAll("\n");
             String extracted = HtmlText.ofValue(all);
             if (!extracted.equals(all)) {
                 addLines(extracted);
@@ -226,14 +231,21 @@ public final class XmlText {
             Node around = words.parent();
             if (around == null
                     || (around.childNodeSize() > 1 && !(words instanceof CDataNode))
-                    || !PLAIN_LINES.matcher(all).find()) {
+                    || !hasParagraphs(all, around)) {
                 text.add(all);
                 return;
             }
             addLines(all);
         }
 
-        void addLines(String all) {
+        /** Returns whether line breaks separate paragraphs, rather than wrap one. */
+ private static boolean hasParagraphs(String text, Node parent) {
+  return PLAIN_LINES.matcher(text).find()
+    || (parent instanceof Element element && !PARAGRAPHS.contains(name(element)) && !PARTS.contains(name(element))
+       && SENTENCE_BREAK.matcher(text).find() && !CONTINUATION.matcher(text.strip()).find());
+ }
+
+ void addLines(String all) {
             for (String line : all.split("\\R", -1)) {
                 text.add(line);
                 text.endLine();

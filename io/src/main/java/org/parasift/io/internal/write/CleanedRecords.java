@@ -1,4 +1,5 @@
 package org.parasift.io.internal.write;
+import java.util.stream.Collectors;
 
 import java.util.Arrays;
 import java.util.Base64;
@@ -138,7 +139,11 @@ public final class CleanedRecords {
                         file,
                         text.origin().encoding())
                 .put("written", out.length());
-        byte[] source = RemovedRecord.source(text);
+        // A table that was not text, such as a workbook, is restored in the output format.
+ boolean converted = !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
+ byte[] source = converted
+   ? rows.stream().map(row -> into.line(row, null, where)).collect(Collectors.joining("", head, "")).getBytes(StandardCharsets.UTF_8)
+   : RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));
         String cell = CleanedTable.quote(rest, into.separator());
         String written = out.toString();
