@@ -72,7 +72,7 @@ class FileProblemsTest {
     @CsvSource(
             delimiterString = "=>",
             value = {
-                "inbox => From a@b Mon␊Subject: x␊␊y => a mailbox (expected text; save its messages as .eml, one a file)",
+                "inbox => From a@b Mon␊Subject: x␊␊y => a mailbox (expected text; save its messages as separate .eml files)",
                 "paper.txt => %PDF-1.7␊x => a PDF (expected text; save it with pdftotext)",
                 "text.csv => The talks go on. => no column 'text' (expected it among the columns The talks go on.;",
                 "text.jsonl => The talks go on. => text.jsonl:1: not a JSON object",
@@ -206,9 +206,7 @@ class FileProblemsTest {
         assertThat(under.err()).doesNotContain("Exception").hasLineCount(1);
         Run over = Run.in(root, PROSE, "clean", "-", "-o", folder);
         assertThat(over.code()).isEqualTo(1);
-        assertThat(over.err())
-                .contains("a folder (expected the name of a file)")
-                .hasLineCount(1);
+        assertThat(over.err()).contains("a folder (expected a file name)").hasLineCount(1);
         Run model = Run.in(root, "", "train", "-o", folder);
         assertThat(model.code()).isEqualTo(1);
         assertThat(model.err()).contains("a folder (expected a file to write the model to)");

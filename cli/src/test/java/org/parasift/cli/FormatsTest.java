@@ -82,10 +82,11 @@ class FormatsTest {
                         line -> assertThat(line).contains("in.jsonl:2: broken JSON at column "),
                         line -> assertThat(line).contains("in.jsonl:3: not a JSON object"),
                         line -> assertThat(line).contains("in.jsonl:4: no field 'text'"),
-                        line -> assertThat(line).contains("in.jsonl:5: field 'text' is no string"),
+                        line -> assertThat(line).contains("in.jsonl:5: field 'text' is not a string"),
                         line -> assertThat(line)
-                                .isEqualTo("done      6 records read, 4 failed (1 × broken JSON, 1 × field 'text' is no"
-                                        + " string, 1 × no field 'text', 1 × not a JSON object)"));
+                                .isEqualTo(
+                                        "done      6 records read, 4 failed (1 × broken JSON, 1 × field 'text' is not a"
+                                                + " string, 1 × no field 'text', 1 × not a JSON object)"));
         assertThat(Run.in(root, "", "classify", file, "--lenient").code()).isZero();
         Run other = Run.in(
                 root,

@@ -66,19 +66,22 @@ class TableOutputTest {
     }
 
     @Test
- void aNestedTextMovesToItsOwnColumn() throws IOException {
-  assertThat(roundTrip(json("{'doc': {'body': 'Talks\\nAdvert', 'n': 1}}"), "x.csv")).doesNotContain("Advert").contains("null", "Talks");
- }
+    void aNestedTextMovesToItsOwnColumn() throws IOException {
+        assertThat(roundTrip(json("{'doc': {'body': 'Talks\\nAdvert', 'n': 1}}"), "x.csv"))
+                .doesNotContain("Advert")
+                .contains("null", "Talks");
+    }
 
- @Test
- void aConvertedTableIsRestoredInTheOutputFormat() throws IOException {
-  clean(json("{'n': [1, 2], 'text': ['Talks\\nAdvert', 'Advert']}"), "out.csv");
-  assertThat(Run.in(root, "", "restore", root.resolve("out.csv"), "--removed", root.resolve("log")).out())
-    .isEqualTo(lines("n,text/1,\"Talks/Advert\"/2,Advert/"));
- }
+    @Test
+    void aConvertedTableIsRestoredInTheOutputFormat() throws IOException {
+        clean(json("{'n': [1, 2], 'text': ['Talks\\nAdvert', 'Advert']}"), "out.csv");
+        assertThat(Run.in(root, "", "restore", root.resolve("out.csv"), "--removed", root.resolve("log"))
+                        .out())
+                .isEqualTo(lines("n,text/1,\"Talks/Advert\"/2,Advert/"));
+    }
 
- @Test
- void aNewFieldOnAPipeIsRefused() {
+    @Test
+    void aNewFieldOnAPipeIsRefused() {
         Run run = Run.in(
                 root, "{\"text\": \"A\"}\n{\"text\": \"B\", \"new\": 1}", "clean", "-", "-o", root.resolve("x.csv"));
         assertThat(run.err()).contains("column 'new'");

@@ -119,7 +119,7 @@ class TablesTest {
         String open = "id,text\na,x\nb,\"never ends " + "y\n".repeat(1000);
         Run run = classify("in.csv", open, "--largest-record", "1k");
         assertThat(records(run)).hasSize(2).contains("a");
-        assertThat(run.err()).contains("in.csv:3: a record of more than 1024 bytes", "its quotes are never closed");
+        assertThat(run.err()).contains("in.csv:3: a record of more than 1024 bytes", "a quoted value is never closed");
     }
 
     @Test

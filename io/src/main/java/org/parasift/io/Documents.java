@@ -29,13 +29,12 @@ import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
 /**
- * The records of files, folders and standard input, in the order they were named; folders in the order of their files'
- * names, with their sub-folders. Files are opened when their turn comes and read one record at a time, so inputs may be
- * larger than memory. Trouble with one record is a {@link Document.Failed} in its place, and the others follow; trouble
- * that ends a file is one too, and the next file follows. Owned by one thread.
+ * Iterates over the records of files, folders and standard input, in the order given. Folders are read recursively,
+ * sorted by path. Files are opened lazily, so the input may be larger than memory. A record or file that cannot be read
+ * is returned as a {@link Document.Failed}, and reading continues. Not thread-safe.
  */
 public final class Documents implements Iterator<Document>, Closeable {
-    /** What stands for standard input. */
+    /** The file name that means standard input. */
     public static final String STANDARD_INPUT = InputFiles.STANDARD_INPUT;
 
     private final ReadProgress share;
@@ -51,9 +50,16 @@ public final class Documents implements Iterator<Document>, Closeable {
     private Optional<TableRow.Header> header = Optional.empty();
     private final Notices notices;
 
+    /** Opens files that are not on the default file system. */
     @FunctionalInterface
     public interface Opener {
-        /** The bytes of a file, packed as they are. */
+        /**
+         * Opens a file.
+         *
+         * @param name the file name
+         * @return its bytes, without decompression
+         * @throws IOException if the file cannot be opened
+         */
         InputStream open(String name) throws IOException;
     }
 
@@ -67,10 +73,14 @@ public final class Documents implements Iterator<Document>, Closeable {
     }
 
     /**
-     * Looks into folders, opens nothing else.
+     * Lists the inputs. No file is opened yet.
      *
      * @param names files, folders and {@value #STANDARD_INPUT}
-     * @throws InvalidInputException if a folder has no article
+     * @param options column names, limits and format overrides
+     * @param standardInput the stream to read for {@value #STANDARD_INPUT}
+     * @return the records; the caller must close them
+     * @throws IOException if a folder cannot be listed
+     * @throws InvalidInputException if a folder contains no articles
      */
     public static Documents open(List<String> names, ReadOptions options, InputStream standardInput)
             throws IOException {
@@ -86,7 +96,15 @@ public final class Documents implements Iterator<Document>, Closeable {
         return new Documents(sources, options, name -> InputFiles.open(name, standardInput), notices);
     }
 
-    /** The records of files that stand elsewhere, or of parts of files, all of them in the folder {@code above/}. */
+    /**
+     * Reads files, or parts of files, through an opener.
+     *
+     * @param names the file names, which must all start with {@code above}
+     * @param above their common folder, ending with a slash, or an empty string
+     * @param options column names, limits and format overrides
+     * @param files opens each file
+     * @return the records; the caller must close them
+     */
     public static Documents of(List<String> names, String above, ReadOptions options, Opener files) {
         List<FolderFiles.Source> sources = names.stream()
                 .map(name -> new FolderFiles.Source(name, name.substring(above.length(), name.lastIndexOf('/') + 1)))
@@ -94,12 +112,22 @@ public final class Documents implements Iterator<Document>, Closeable {
         return new Documents(sources, options, files, new Notices());
     }
 
-    /** Whether a file of a folder may hold records by its name; tables too, which {@link #open} leaves out. */
+    /**
+     * Checks whether a file may contain records, judging by its name.
+     *
+     * @param file the file name
+     * @return true if it has no suffix or the suffix of a supported format, including tables
+     */
     public static boolean mayHoldRecords(String file) {
         return Format.of(file).isPresent() || FolderFiles.hasNoSuffix(file);
     }
 
-    /** Whether what bears this name in a folder is left out without a word, as {@code README} and hidden files are. */
+    /**
+     * Checks whether a folder entry is skipped silently, as hidden files and {@code README} are.
+     *
+     * @param name the name of the file or subfolder
+     * @return true if it is skipped
+     */
     public static boolean isIgnored(String name) {
         return FolderFiles.isIgnored(name);
     }
@@ -122,7 +150,7 @@ public final class Documents implements Iterator<Document>, Closeable {
         return next;
     }
 
-    /** The next record of the file that is open, or of the next file; null if a file ends. */
+    /** Returns the next record, opening the next file if necessary, or null at the end of a file. */
     private @Nullable Document advance() {
         try {
             if (reader == null) {
@@ -184,32 +212,57 @@ public final class Documents implements Iterator<Document>, Closeable {
         }
     }
 
-    /** How many malformed sequences have been replaced so far. */
+    /**
+     * Counts the malformed byte sequences that were replaced with U+FFFD.
+     *
+     * @return the count for all finished files
+     */
     public long replaced() {
         return replaced;
     }
 
-    /** What else the user should know of the files that have been read. */
+    /**
+     * Returns the warnings, including those about skipped records.
+     *
+     * @return the warnings for all finished files
+     */
     public Notices notices() {
         return notices;
     }
 
-    /** Blank lines of JSONL after the last record read, as they stand in the file. */
+    /**
+     * Returns the text after the last record of a JSON file or table, such as blank lines.
+     *
+     * @return the trailing text of the last finished file
+     */
     public String blank() {
         return blank;
     }
 
-    /** Returns the header of the last finished file if it is a table, even one without rows. */
+    /**
+     * Returns the header of the last finished file, even if it had no rows.
+     *
+     * @return the header, or empty if the file was not a table
+     */
     public Optional<TableRow.Header> header() {
         return header;
     }
 
-    /** Sets an action that runs on the reading thread whenever a pipe has no input ready. Call this before reading. */
+    /**
+     * Sets an action that runs whenever a pipe has no input ready. Call this before reading. Readers then also stop
+     * looking ahead when a pipe has been idle for half a second.
+     *
+     * @param action runs on the reading thread, typically to flush output
+     */
     public void onIdle(Runnable action) {
         share.onIdle(action);
     }
 
-    /** How much of all files has been read, 0 to 1; negative if their size is not known. */
+    /**
+     * Returns the reading progress.
+     *
+     * @return the fraction of all bytes read so far, or a negative number if the total is unknown
+     */
     public double share() {
         return share.share();
     }

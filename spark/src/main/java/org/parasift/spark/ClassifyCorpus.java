@@ -26,23 +26,21 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Judges a corpus from files to files, on a cluster or on this machine. */
+/** Classifies and cleans a corpus on a Spark cluster or on the local machine. */
 @Command(
         name = "spark",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "Classifies and cleans a corpus on Apache Spark.",
-        footer = {
-            "",
-            "A row a record: id, text, the other columns as they came in, paragraphs (index, start, end, label,",
-            "probability, decision), cleaned, removed, outcome, status, reason. Records that cannot be used",
-            "have the status error and a reason, and are counted.",
-            "",
-            "Examples:",
-            "  ./parasift spark crawl/ judged/",
-            "  ./parasift spark 'crawl/*.warc.gz' judged/ --resume",
-            "  spark-submit --class org.parasift.spark.ClassifyCorpus parasift-spark.jar hdfs:///in hdfs:///out"
-        })
+        header = "Classifies and cleans a corpus on Apache Spark.",
+        footer = """
+                Writes one row per record: id, text, the other input columns, paragraphs (index, start, end, label, \
+                probability, decision), cleaned, removed, outcome, status and reason. A record that cannot be \
+                processed has the status error.
+
+                Examples:
+                  ./parasift spark crawl/ classified/
+                  ./parasift spark 'crawl/*.warc.gz' classified/ --resume
+                  spark-submit --class org.parasift.spark.ClassifyCorpus parasift-spark.jar hdfs:///in hdfs:///out""")
 public final class ClassifyCorpus implements Callable<Integer> {
     /** What is written. */
     enum To {
@@ -58,7 +56,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             arity = "2..*",
             paramLabel = "IN... OUT",
             hideParamSyntax = true,
-            description = "Files, folders or patterns to read, and the folder to write; any address that Hadoop knows.")
+            description = "Input files, folders or glob patterns, then the output folder. Any Hadoop path is accepted.")
     private List<String> names = new ArrayList<>();
 
     @Mixin
@@ -70,7 +68,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Option(
             names = "--site-memory",
-            description = "Count first which lines recur on a site; they are likelier spam. Reads the corpus twice.")
+            description = "Treat lines that recur on a site as more likely to be spam. Reads the corpus twice.")
     private boolean siteMemory;
 
     @Option(
@@ -84,10 +82,11 @@ public final class ClassifyCorpus implements Callable<Integer> {
             names = "--part-size",
             paramLabel = "SIZE",
             converter = OptionValues.Size.class,
-            description = "Bytes of input for a file of output, if files can be cut (default: a 16th, at most 64m).")
+            description =
+                    "Input size per output file, where files can be split (default: 1/16 of the input, at most 64m).")
     private long partSize;
 
-    @Option(names = "--resume", description = "Continue a run that was interrupted.")
+    @Option(names = "--resume", description = "Continue an interrupted run.")
     private boolean resume;
 
     @Spec
@@ -97,7 +96,11 @@ public final class ClassifyCorpus implements Callable<Integer> {
         this.console = console;
     }
 
-    /** For {@code spark-submit} and for {@code ./parasift spark}. */
+    /**
+     * Runs the job, from {@code spark-submit} or {@code ./parasift spark}.
+     *
+     * @param args the inputs, the output folder and any options
+     */
     public static void main(String[] args) {
         int code = run(Main.console(), args);
         if (code != ExitCode.DONE) {
@@ -163,7 +166,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
                         + ModelOption.fingerprint(read) + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
-            console.say("done      before; there is nothing to resume in " + out);
+            console.say("done      already; nothing to resume in " + out);
             return ExitCode.DONE;
         }
         CorpusRun run = new CorpusRun(

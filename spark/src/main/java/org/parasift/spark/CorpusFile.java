@@ -91,7 +91,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             } else if (Documents.mayHoldRecords(status.getPath().getName())) {
                 found.add(of(status, input));
             } else {
-                notices.skip("a file of another kind", "; name such files to read them", name);
+                notices.skip("a file of another type", "; pass such files by name to read them", name);
             }
         }
     }
@@ -151,7 +151,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         }
         if (parquet > 0 && parquet < files.size()) {
             throw new InputException(
-                    files.get(0).name, 0, "Parquet among files of other kinds", "a separate run for each");
+                    files.get(0).name, 0, "Parquet mixed with other formats", "a separate run for each");
         }
         return parquet > 0;
     }

@@ -74,7 +74,7 @@ final class CorpusOutput {
         if (!empty
                 && !output.files.exists(new Path(path, "_parasift"))
                 && !output.files.exists(new Path(path, SUCCESS))) {
-            throw new InputException(name, 0, "a folder with other files than those of a run", "a new one");
+            throw new InputException(name, 0, "a folder that contains unrelated files", "a new one");
         }
         return output;
     }
@@ -100,8 +100,8 @@ final class CorpusOutput {
             throw new InputException(
                     folder.toString(),
                     0,
-                    "what a run with other inputs, options or model has left",
-                    "the same and the same Parasift version, or another folder");
+                    "output of a run with different inputs, options or model",
+                    "the same command and Parasift version, or another folder");
         }
     }
 

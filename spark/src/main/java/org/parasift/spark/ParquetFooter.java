@@ -99,7 +99,7 @@ record ParquetFooter(
 
     /** Of a file that cannot be read. */
     static ParquetFooter damaged(String file, Exception reason) {
-        return failed(file, "no whole Parquet file (" + reason.getMessage() + ")");
+        return failed(file, "an incomplete Parquet file (" + reason.getMessage() + ")");
     }
 
     private static ParquetFooter failed(String file, String reason) {

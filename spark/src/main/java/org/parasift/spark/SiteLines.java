@@ -79,8 +79,8 @@ abstract class SiteLines<T> implements Iterator<Row> {
             throw new InputException(
                     "--site-memory",
                     0,
-                    "a model that does not ask whether a line recurs",
-                    "the built-in one, or one of adapt or train --preset news; without --site-memory this one works");
+                    "a model that does not use recurring lines",
+                    "the built-in model, or one from adapt or train --preset news; or omit --site-memory");
         }
     }
 

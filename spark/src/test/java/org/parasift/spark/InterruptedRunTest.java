@@ -47,15 +47,14 @@ class InterruptedRunTest {
         assertThat(out.resolve("_SUCCESS")).doesNotExist();
         assertThat(Local.spark(input, out).err())
                 .contains("a folder that is not empty (expected a new one, or --resume)");
-        assertThat(Local.spark(input, out, "--resume").err()).contains("a run with other inputs, options or model");
+        assertThat(Local.spark(input, out, "--resume").err()).contains("a run with different inputs, options or model");
 
         Local.Run resumed = Local.spark(arguments);
         assertThat(resumed.err()).contains("done      600 records");
         assertThat(contents(out)).isEqualTo(contents(whole));
         assertThat(Local.spark(arguments).err()).contains("there is nothing to resume");
-        assertThat(Local.spark(input, out, "--resume").err()).contains("a run with other inputs, options or model");
-        assertThat(Local.spark(input, folder, "--resume").err())
-                .contains("a folder with other files than those of a run");
+        assertThat(Local.spark(input, out, "--resume").err()).contains("a run with different inputs, options or model");
+        assertThat(Local.spark(input, folder, "--resume").err()).contains("a folder that contains unrelated files");
     }
 
     @Test

@@ -132,7 +132,7 @@ class ParquetCorpusTest {
         write("in/1.parquet", "('a', 'One.') as t(id, text)");
         Files.writeString(folder.resolve("in/2.parquet"), "PAR1 cut off");
         Local.Run run = Local.spark(folder.resolve("in"), folder.resolve("out"));
-        assertThat(run.err()).contains("done      2 records read, 1 failed (no whole Parquet file)");
+        assertThat(run.err()).contains("done      2 records read, 1 failed (an incomplete Parquet file)");
         assertThat(Local.SPARK
                         .read()
                         .parquet(folder.resolve("out").toString())

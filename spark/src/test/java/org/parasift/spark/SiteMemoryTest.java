@@ -188,7 +188,7 @@ class SiteMemoryTest {
                 text, folder.resolve("out"), "--site-memory", "-m", model("words orders=1", Knowledge.NONE));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
-                .contains("a model that does not ask whether a line recurs")
+                .contains("a model that does not use recurring lines")
                 .contains("without --site-memory this one works");
         assertThat(folder.resolve("out")).doesNotExist();
     }

@@ -32,12 +32,13 @@ import picocli.CommandLine.Option;
 /** Writes articles without the paragraphs that the model drops. */
 @Command(
         name = "clean",
-        description = "Writes every article without the paragraphs that the model drops (those to be reviewed stay);"
-                + " what is left is left as it is.",
+        header = "Removes boilerplate from articles.",
+        description =
+                "Writes each article without the paragraphs that the model drops. Paragraphs marked for review are"
+                        + " kept. Table and JSONL output keep every input column.",
         footer = """
-
-                With --removed nothing is lost: 'restore' gives the originals back, byte for byte. (What --lenient has
-                replaced stays replaced, what was packed comes back unpacked, of a page or a crawl comes the text.)
+                With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv or jsonl, byte \
+                for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text.
 
                 Examples:
                   parasift clean article.txt
@@ -71,22 +72,24 @@ final class CleanCommand extends Verb {
     @Option(
             names = "--out-dir",
             paramLabel = "FOLDER",
-            description = "Write every record to a file of its own there, named after its id, in sub-folders as it was"
-                    + " found. With --resume files that are there already are left alone.")
+            description =
+                    "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
+                            + " With --resume, existing files are skipped.")
     private @Nullable Path folder;
 
     @Option(
             names = "--removed",
             paramLabel = "FILE",
-            description = "Keep what is removed, as JSONL: offsets, label, probability, reason, text. With it"
-                    + " 'restore' gives the originals back.")
+            description =
+                    "Log the removed text as JSONL, with offsets, label, probability and reason. Required for 'restore'.")
     private @Nullable Path removed;
 
     @Option(
             names = "--keep-at-least",
             converter = OptionValues.Share.class,
-            paramLabel = "SHARE",
-            description = "Keep an article whole if less than this share of its text would stay, as 0.3.")
+            paramLabel = "FRACTION",
+            description =
+                    "Leave an article unchanged if less than this fraction of its text would remain, such as 0.3.")
     private @Nullable Double least;
 
     @Mixin
@@ -128,9 +131,9 @@ final class CleanCommand extends Verb {
     @Override
     int run() throws IOException {
         boolean elsewhere = folder != null || output.toFile();
-        check(!(folder != null && output.toFile()), "--out-dir and -o exclude each other");
-        check(!output.resume() || elsewhere, "--resume needs -o FILE or --out-dir");
-        check(!OutputOptions.isDash(removed) || elsewhere, "--removed - needs -o FILE or --out-dir");
+        check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
+        check(!output.resume() || elsewhere, "--resume requires -o FILE or --out-dir");
+        check(!OutputOptions.isDash(removed) || elsewhere, "--removed - requires -o FILE or --out-dir");
         check(!OutputOptions.isDash(removed) || !output.resume(), "--resume cannot continue --removed -");
         check(
                 !report.instead() || (elsewhere && !OutputOptions.isDash(removed)),
@@ -142,7 +145,7 @@ final class CleanCommand extends Verb {
             throw new NoModelException(
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
-                            + "); classify writes them, --drop names phrases to remove");
+                            + "); use classify to write the labels, or --drop to remove phrases");
         }
         ArticleCleaner cleaner =
                 rules.applyTo(ArticleCleaner.of(ParagraphClassifier.of(read))).keepAtLeast(least == null ? 0 : least);
@@ -165,7 +168,7 @@ final class CleanCommand extends Verb {
         return code;
     }
 
-    /** Where the removed spans go; null if nobody wants them. */
+    /** Returns the output for removed spans, or null without --removed. */
     private @Nullable RecordOutput spans(@Nullable OutputFiles files) {
         if (removed == null) {
             return null;

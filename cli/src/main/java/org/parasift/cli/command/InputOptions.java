@@ -18,19 +18,19 @@ final class InputOptions extends ArticleOptions {
     @Parameters(
             arity = "1..*",
             paramLabel = "FILE",
-            description = "Files, folders (their articles, sorted) or - for standard input; each may be gzipped.")
+            description = "Files, folders, or - for standard input. Compressed files are accepted.")
     private String[] names = {};
 
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Classify on N threads; the output is the same (default: 1).")
+            description = "Number of threads; does not affect the output (default: 1).")
     private int threads = 1;
 
     @Option(
             names = "--largest-ratio",
             paramLabel = "N",
-            description = "Refuse gzip that unpacks to more than N times its size (default: 200).")
+            description = "Reject files that decompress to more than N times their size (default: 200).")
     private int largestRatio = ReadOptions.DEFAULT.largestRatio();
 
     /** Whether the output format can pass a row without text through. */

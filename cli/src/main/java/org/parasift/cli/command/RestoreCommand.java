@@ -22,8 +22,10 @@ import picocli.CommandLine.Parameters;
 /** Restores original texts from cleaned ones and what {@code clean --removed} has kept. */
 @Command(
         name = "restore",
-        description = "Puts what was cleaned and what was removed together again, byte for byte: text, JSONL, or the"
-                + " files of a folder.",
+        header = "Rebuilds the input of a cleaning run.",
+        description =
+                "Combines the output of 'clean' with its --removed log. Text files, and tables or JSON that were written"
+                        + " as csv, tsv or jsonl, are restored byte for byte.",
         footer = """
 
                 Examples:
@@ -37,14 +39,14 @@ final class RestoreCommand extends Verb {
 
     @Parameters(
             paramLabel = "CLEANED",
-            description = "What clean wrote: a file, the folder of --out-dir, or - for standard input.")
+            description = "Output of clean: a file, a folder written with --out-dir, or - for standard input.")
     private String cleaned = "-";
 
     @Option(
             names = "--removed",
             required = true,
             paramLabel = "FILE",
-            description = "What clean --removed wrote; - for standard input.")
+            description = "Log written by clean --removed, or - for standard input.")
     private Path removed = Path.of("");
 
     @Mixin
@@ -53,8 +55,7 @@ final class RestoreCommand extends Verb {
     @Option(
             names = "--out-dir",
             paramLabel = "FOLDER",
-            description =
-                    "Write the files of a cleaned folder there, under their names (default: one after the other).")
+            description = "Restore the files of a cleaned folder into FOLDER (default: concatenate them).")
     private @Nullable Path folder;
 
     private int code = ExitCode.DONE;
@@ -62,9 +63,11 @@ final class RestoreCommand extends Verb {
     @Override
     int run() throws IOException {
         boolean fromFolder = !cleaned.equals("-") && Files.isDirectory(Path.of(cleaned));
-        check(folder == null || fromFolder, "--out-dir needs the folder that clean --out-dir wrote");
-        check(folder == null || !output.toFile(), "--out-dir and -o exclude each other");
-        check(!(cleaned.equals("-") && OutputOptions.isDash(removed)), "one of the two must be a file");
+        check(folder == null || fromFolder, "--out-dir requires the folder that clean --out-dir wrote");
+        check(folder == null || !output.toFile(), "--out-dir and -o cannot be combined");
+        check(
+                !(cleaned.equals("-") && OutputOptions.isDash(removed)),
+                "CLEANED and --removed cannot both be standard input");
         try (BufferedReader log = open(removed.toString())) {
             Restorer restorer = new Restorer(log, removed.toString(), cleaned, this::lost);
             if (folder != null) {

@@ -5,25 +5,25 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a file can be. Suffixes of compression behind the one that names it do not matter. */
+/** An input format. A compression suffix after the format's suffix is ignored. */
 public enum Format {
-    /** An article. */
+    /** Plain text or Markdown: one article, or several in a Nexis or Factiva export. */
     TEXT(true, ".txt", ".text", ".md", ".markdown"),
-    /** A table, usually with commas between values: a row a text, or the paragraphs of articles. */
+    /** A table separated by commas, semicolons or bars. Each row is an article or a paragraph. */
     CSV(false, ".csv"),
-    /** A table, tabulator between values. */
+    /** A table separated by tabs. */
     TSV(false, ".tsv", ".tab"),
-    /** A text a line; no suffix says so. */
+    /** One text per line. This format is never detected automatically. */
     LINES(false),
-    /** JSON objects: one a line, over several lines, or in an array. */
+    /** JSON objects: one per line, pretty-printed, or nested in arrays and objects. */
     JSONL(true, ".jsonl", ".ndjson", ".jl", ".json"),
-    /** A page. */
+    /** An HTML page or fragment. */
     HTML(true, ".html", ".htm", ".xhtml", ".xht"),
-    /** A crawl: the pages of a WARC or ARC file, or the texts of a WET file. */
+    /** A web crawl: the pages of a WARC or ARC file, or the texts of a WET file. */
     WARC(true, ".warc", ".wet", ".arc"),
-    /** Articles in XML: TEI, NITF, what text extractors write, and the like. */
+    /** Articles in XML, including TEI, NITF, RSS and Atom. */
     XML(true, ".xml", ".tei", ".nitf", ".rss", ".atom"),
-    /** A page that a browser saved as one file, or a message. */
+    /** A page saved as a single file, or an email message. */
     MHTML(true, ".mhtml", ".mht", ".eml"),
     /** An Excel workbook; every sheet with a text column is a table. */
     XLSX(false, ".xlsx", ".xlsm"),
@@ -42,7 +42,12 @@ public enum Format {
         this.suffixes = List.of(suffixes);
     }
 
-    /** The format that a suffix names. */
+    /**
+     * Looks up a format by file suffix.
+     *
+     * @param name the file name
+     * @return the format, or empty if the suffix is unknown
+     */
     public static Optional<Format> of(String name) {
         String bare = unpacked(name).toLowerCase(Locale.ROOT);
         return Arrays.stream(values())
@@ -50,12 +55,21 @@ public enum Format {
                 .findFirst();
     }
 
-    /** Whether a folder that is named as input gives such files; tables in it are labels more often than not. */
+    /**
+     * Checks whether files of this format are read from an input folder.
+     *
+     * @return false for CSV, TSV and Excel files, which usually hold labels and must be passed by name
+     */
     public boolean inFolders() {
         return inFolders;
     }
 
-    /** The name of a file without the suffix that names its format. */
+    /**
+     * Removes the format and compression suffixes from a file name.
+     *
+     * @param file the file name
+     * @return the name without known suffixes
+     */
     public static String withoutSuffix(String file) {
         String bare = unpacked(file);
         for (Format format : values()) {

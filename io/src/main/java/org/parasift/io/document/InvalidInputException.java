@@ -6,10 +6,19 @@ import org.parasift.train.io.MalformedDataException;
 public final class InvalidInputException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    /** The file name. */
     private final String file;
+    /** The line number and description. */
     private final MalformedDataException problem;
 
-    /** Creates an exception for an unexpected value. Lines count from 1; 0 means the whole file. */
+    /**
+     * Creates an exception for an unexpected value.
+     *
+     * @param file the file name
+     * @param line the line, counted from 1, or 0 for the whole file
+     * @param value what was found
+     * @param expected what was expected
+     */
     public InvalidInputException(String file, long line, String value, String expected) {
         this(file, new MalformedDataException(line, value, expected));
     }
@@ -20,17 +29,31 @@ public final class InvalidInputException extends RuntimeException {
         this.problem = problem;
     }
 
-    /** Attaches a file name to a problem found by a parser. */
+    /**
+     * Attaches a file name to a problem found by a parser.
+     *
+     * @param file the file name
+     * @param problem the problem
+     * @return the exception to throw
+     */
     public static InvalidInputException in(String file, MalformedDataException problem) {
         return new InvalidInputException(file, problem);
     }
 
-    /** Returns the file name as the caller gave it. */
+    /**
+     * Returns the file that could not be read.
+     *
+     * @return its name as the caller gave it
+     */
     public String file() {
         return file;
     }
 
-    /** Returns the line number and the description, without the file name. */
+    /**
+     * Returns the cause.
+     *
+     * @return the line number and the description, without the file name
+     */
     public MalformedDataException problem() {
         return problem;
     }

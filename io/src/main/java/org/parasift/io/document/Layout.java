@@ -5,18 +5,23 @@ import java.util.Locale;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
-/** What sets the paragraphs of a plain text apart. The paragraphs are the same either way. */
+/** The way a plain text separates its paragraphs. */
 public enum Layout {
-    /** There is but one. */
+    /** The text has a single paragraph. */
     ONE_PARAGRAPH,
-    /** A blank line before each. */
+    /** Paragraphs are separated by blank lines. */
     BLANK_LINES,
-    /** A bare newline before each. */
+    /** Paragraphs are separated by single line breaks. */
     BARE_NEWLINES,
-    /** Blank lines between some, bare newlines between others. */
+    /** The text uses both separators. */
     BOTH;
 
-    /** The layout of an article with at least one paragraph. */
+    /**
+     * Determines the layout of an article.
+     *
+     * @param article an article with at least one paragraph
+     * @return its layout
+     */
     public static Layout of(Article article) {
         List<Paragraph> paragraphs = article.paragraphs();
         int blocks = paragraphs.get(paragraphs.size() - 1).block() + 1;
@@ -26,12 +31,20 @@ public enum Layout {
         return blocks == paragraphs.size() ? BLANK_LINES : blocks == 1 ? BARE_NEWLINES : BOTH;
     }
 
-    /** As a person says it: {@code blank lines}. */
+    /**
+     * Describes this layout for messages.
+     *
+     * @return a phrase such as {@code blank lines}
+     */
     public String words() {
         return this == BOTH ? "blank lines and bare newlines" : field().replace('-', ' ');
     }
 
-    /** As a field has it: {@code blank-lines}. */
+    /**
+     * Names this layout for machine-readable output.
+     *
+     * @return a value such as {@code blank-lines}
+     */
     public String field() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

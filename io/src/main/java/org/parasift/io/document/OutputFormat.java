@@ -13,7 +13,11 @@ public enum OutputFormat {
     /** The input table separated by tabs, with the text cleaned. */
     TSV;
 
-    /** Returns the file name suffix, including the dot. */
+    /**
+     * Returns the file name suffix of this format.
+     *
+     * @return the suffix, including the dot
+     */
     public String suffix() {
         return this == TEXT ? ".txt" : "." + name().toLowerCase(Locale.ROOT);
     }

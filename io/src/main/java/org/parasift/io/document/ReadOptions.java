@@ -60,157 +60,297 @@ public final class ReadOptions implements Serializable {
         this.values = values;
     }
 
-    /** Returns the format of every file; by default it is detected from content and name. */
+    /**
+     * Returns the format of every file; by default it is detected from content and name.
+     *
+     * @return the format, or empty to detect it
+     */
     public Optional<Format> format() {
         return Optional.ofNullable(values.format);
     }
 
-    /** Returns a copy with the given {@link #format()}; null restores detection. */
+    /**
+     * Returns a copy with the given {@link #format()}.
+     *
+     * @param format the format, or null to detect it
+     * @return the new options
+     */
     public ReadOptions withFormat(@Nullable Format format) {
         return with(copy -> copy.format = format);
     }
 
-    /** Returns whether malformed UTF-8 and NUL are replaced with U+FFFD instead of failing the record. */
+    /**
+     * Returns whether malformed UTF-8 and NUL are replaced with U+FFFD instead of failing the record.
+     *
+     * @return true if so
+     */
     public boolean lenient() {
         return values.lenient;
     }
 
-    /** Returns a copy with the given {@link #lenient()}. */
+    /**
+     * Returns a copy with the given {@link #lenient()}.
+     *
+     * @param lenient true to enable it
+     * @return the new options
+     */
     public ReadOptions withLenient(boolean lenient) {
         return with(copy -> copy.lenient = lenient);
     }
 
-    /** Returns the column that identifies the article when each row is a paragraph. */
+    /**
+     * Returns the column that identifies the article when each row is a paragraph.
+     *
+     * @return the column name
+     */
     public String article() {
         return values.article;
     }
 
-    /** Returns a copy with the given {@link #article()}. */
+    /**
+     * Returns a copy with the given {@link #article()}.
+     *
+     * @param article the column name
+     * @return the new options
+     */
     public ReadOptions withArticle(String article) {
         return with(copy -> copy.article = article);
     }
 
-    /** Returns the column that holds the paragraph number. */
+    /**
+     * Returns the column that holds the paragraph number.
+     *
+     * @return the column name
+     */
     public String paragraph() {
         return values.paragraph;
     }
 
-    /** Returns a copy with the given {@link #paragraph()}. */
+    /**
+     * Returns a copy with the given {@link #paragraph()}.
+     *
+     * @param paragraph the column name
+     * @return the new options
+     */
     public ReadOptions withParagraph(String paragraph) {
         return with(copy -> copy.paragraph = paragraph);
     }
 
-    /** Returns whether JSON objects that are paragraphs are grouped into articles. */
+    /**
+     * Returns whether JSON objects that are paragraphs are grouped into articles.
+     *
+     * @return true if so
+     */
     public boolean joined() {
         return values.joined;
     }
 
-    /** Returns a copy with the given {@link #joined()}. */
+    /**
+     * Returns a copy with the given {@link #joined()}.
+     *
+     * @param joined true to enable it
+     * @return the new options
+     */
     public ReadOptions withJoined(boolean joined) {
         return with(copy -> copy.joined = joined);
     }
 
-    /** Returns the column or field that holds the text. */
+    /**
+     * Returns the column or field that holds the text.
+     *
+     * @return the column name
+     */
     public String text() {
         return values.text;
     }
 
-    /** Returns a copy with the given {@link #text()}. */
+    /**
+     * Returns a copy with the given {@link #text()}.
+     *
+     * @param text the column name
+     * @return the new options
+     */
     public ReadOptions withText(String text) {
         return with(copy -> copy.text = text);
     }
 
-    /** Returns the column or field that identifies the record. */
+    /**
+     * Returns the column or field that identifies the record.
+     *
+     * @return the column name
+     */
     public String id() {
         return values.id;
     }
 
-    /** Returns a copy with the given {@link #id()}. */
+    /**
+     * Returns a copy with the given {@link #id()}.
+     *
+     * @param id the column name
+     * @return the new options
+     */
     public ReadOptions withId(String id) {
         return with(copy -> copy.id = id);
     }
 
-    /** Returns whether every text is a single paragraph, line breaks included. */
+    /**
+     * Returns whether every text is a single paragraph, line breaks included.
+     *
+     * @return true if so
+     */
     public boolean whole() {
         return values.whole;
     }
 
-    /** Returns a copy with the given {@link #whole()}. */
+    /**
+     * Returns a copy with the given {@link #whole()}.
+     *
+     * @param whole true to enable it
+     * @return the new options
+     */
     public ReadOptions withWhole(boolean whole) {
         return with(copy -> copy.whole = whole);
     }
 
-    /** Returns the maximum decompressed size of a record in bytes; by default 256 MiB or 1/32 of the heap if less. */
+    /**
+     * Returns the maximum decompressed size of a record in bytes; by default 256 MiB or 1/32 of the heap if less.
+     *
+     * @return the size in bytes
+     */
     public long largestRecord() {
         return values.largestRecord;
     }
 
-    /** Returns a copy with the given {@link #largestRecord()}. */
+    /**
+     * Returns a copy with the given {@link #largestRecord()}.
+     *
+     * @param largestRecord the size in bytes
+     * @return the new options
+     */
     public ReadOptions withLargestRecord(long largestRecord) {
         return with(copy -> copy.largestRecord = largestRecord);
     }
 
-    /** Returns the maximum decompression ratio; 200 by default. */
+    /**
+     * Returns the maximum decompression ratio; 200 by default.
+     *
+     * @return the ratio of decompressed to compressed size
+     */
     public int largestRatio() {
         return values.largestRatio;
     }
 
-    /** Returns a copy with the given {@link #largestRatio()}. */
+    /**
+     * Returns a copy with the given {@link #largestRatio()}.
+     *
+     * @param largestRatio the ratio of decompressed to compressed size
+     * @return the new options
+     */
     public ReadOptions withLargestRatio(int largestRatio) {
         return with(copy -> copy.largestRatio = largestRatio);
     }
 
-    /** Returns whether a text in a table or in JSON is a single paragraph. */
+    /**
+     * Returns whether a text in a table or in JSON is a single paragraph.
+     *
+     * @return true if so
+     */
     public boolean wholeRecords() {
         return values.wholeRecords;
     }
 
-    /** Returns a copy with the given {@link #wholeRecords()}. */
+    /**
+     * Returns a copy with the given {@link #wholeRecords()}.
+     *
+     * @param wholeRecords true to enable it
+     * @return the new options
+     */
     public ReadOptions withWholeRecords(boolean wholeRecords) {
         return with(copy -> copy.wholeRecords = wholeRecords);
     }
 
-    /** Returns the charset of the input; by default it is detected. */
+    /**
+     * Returns the charset of the input; by default it is detected.
+     *
+     * @return the charset, or empty to detect it
+     */
     public Optional<Charset> encoding() {
         return Optional.ofNullable(values.encoding).map(Charset::forName);
     }
 
-    /** Returns a copy with the given {@link #encoding()}; null restores detection. */
+    /**
+     * Returns a copy with the given {@link #encoding()}.
+     *
+     * @param encoding the charset, or null to detect it
+     * @return the new options
+     */
     public ReadOptions withEncoding(@Nullable Charset encoding) {
         return with(copy -> copy.encoding = encoding == null ? null : encoding.name());
     }
 
-    /** Returns whether table rows keep all their columns, as a JSON object. */
+    /**
+     * Returns whether table rows keep all their columns, as a JSON object.
+     *
+     * @return true if so
+     */
     public boolean columns() {
         return values.columns;
     }
 
-    /** Returns a copy with the given {@link #columns()}. */
+    /**
+     * Returns a copy with the given {@link #columns()}.
+     *
+     * @param columns true to enable it
+     * @return the new options
+     */
     public ReadOptions withColumns(boolean columns) {
         return with(copy -> copy.columns = columns);
     }
 
-    /** Returns the number of the first line, when the input is part of a larger file. */
+    /**
+     * Returns the number of the first line, when the input is part of a larger file.
+     *
+     * @return the line number, counted from 1
+     */
     public long firstLine() {
         return values.firstLine;
     }
 
-    /** Returns a copy with the given {@link #firstLine()}. */
+    /**
+     * Returns a copy with the given {@link #firstLine()}.
+     *
+     * @param firstLine the line number, counted from 1
+     * @return the new options
+     */
     public ReadOptions withFirstLine(long firstLine) {
         return with(copy -> copy.firstLine = firstLine);
     }
 
-    /** Returns whether a table row without text is an article without paragraphs, rather than a failed record. */
+    /**
+     * Returns whether a table row or JSON object without text is an article without paragraphs, rather than a failed record.
+     *
+     * @return true if so
+     */
     public boolean emptyRows() {
         return values.emptyRows;
     }
 
-    /** Returns a copy with the given {@link #emptyRows()}. */
+    /**
+     * Returns a copy with the given {@link #emptyRows()}.
+     *
+     * @param emptyRows true to enable it
+     * @return the new options
+     */
     public ReadOptions withEmptyRows(boolean emptyRows) {
         return with(copy -> copy.emptyRows = emptyRows);
     }
 
-    /** Returns options that keep all columns and read JSONL from the given line, or a whole file if it is 0. */
+    /**
+     * Returns options for reading part of a JSONL file, keeping all columns.
+     *
+     * @param line the number of the first line, or 0 for a whole file of any format
+     * @return the new options
+     */
     public ReadOptions fromLine(long line) {
         return (line == 0 ? this : withFormat(Format.JSONL)).withColumns(true).withFirstLine(Math.max(1, line));
     }
@@ -220,6 +360,7 @@ public final class ReadOptions implements Serializable {
      *
      * @param file the name to use in messages
      * @param apart whether records stay separate even if they are paragraphs of one article
+     * @return the parser options
      */
     public RecordOptions ofRecords(String file, boolean apart) {
         Map<Field, String> fields = new EnumMap<>(

@@ -109,7 +109,7 @@ final class ArticleFields {
             return;
         }
         known = true;
-wholeTexts |= options.apart() && isAmbiguous(names);
+        wholeTexts |= options.apart() && isAmbiguous(names);
         boolean numbered =
                 !paragraph.isEmpty() && (asked || ArticleRows.number(values.getOrDefault(Field.PARAGRAPH, "")) >= 0);
         inArticles = !wholeTexts && names.containsKey(Field.ARTICLE) && (inOrder || numbered);
@@ -119,7 +119,8 @@ wholeTexts |= options.apart() && isAmbiguous(names);
         if (inArticles && options.apart()) {
             inArticles = false;
             notices.add(
-                    "paragraphs of articles, but texts of their own (" + option(Field.ARTICLE, names) + " joins them)",
+                    "records look like paragraphs, but are read as separate texts (" + option(Field.ARTICLE, names)
+                            + " joins them)",
                     options.name());
         }
         for (Field field : inArticles ? List.of(Field.ARTICLE, Field.PARAGRAPH) : List.of(Field.ID)) {

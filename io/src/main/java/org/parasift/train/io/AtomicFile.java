@@ -93,7 +93,7 @@ public final class AtomicFile implements AutoCloseable {
             }
             Path target = linked(file);
             if (Files.isDirectory(target)) {
-                throw new IOException("a folder (expected the name of a file)");
+                throw new IOException("a folder (expected a file name)");
             }
             Path folder = target.toAbsolutePath().getParent();
             if (folder != null && Files.notExists(folder)) {
@@ -110,7 +110,7 @@ public final class AtomicFile implements AutoCloseable {
         Path target = file;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
             if (links == MOST_LINKS) {
-                throw new IOException("links that lead in a circle (expected the name of a file)");
+                throw new IOException("a symbolic link loop (expected a file name)");
             }
             target = target.resolveSibling(Files.readSymbolicLink(target));
         }

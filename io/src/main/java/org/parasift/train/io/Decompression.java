@@ -171,7 +171,7 @@ public final class Decompression {
             unpacked += Math.max(0, read);
             if (unpacked > HARMLESS && unpacked / largestRatio > packed.count()) {
                 throw new IOException("unpacks to more than " + largestRatio
-                        + " times its size, like a bomb (see --largest-ratio if it is none)");
+                        + " times its size (possible decompression bomb; see --largest-ratio)");
             }
             return read;
         }

@@ -211,7 +211,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         named.removeIf(String::isBlank);
         if (named.stream().anyMatch(name -> name.length() > LONGEST_NAME || name.matches("[0-9]+"))) {
             return new MalformedDataException(
-                    0, "no header with a column " + quote(name(field)), "names of columns above the rows");
+                    0, "no header with a column " + quote(name(field)), "column names in the first row");
         }
         String shown = String.join(", ", named.subList(0, Math.min(20, named.size())));
         return new MalformedDataException(

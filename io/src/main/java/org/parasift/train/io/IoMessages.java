@@ -19,7 +19,7 @@ public final class IoMessages {
     public static String of(String file, IOException e) {
         if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
             if (ADDRESS.matcher(file).lookingAt()) {
-                return file + ": an address (expected a file; fetch it with curl, and name - for standard input)";
+                return file + ": a URL (expected a file; download it with curl, or pipe it to -)";
             }
             String likely = Suggestion.question(Suggestion.of(Path.of(file))).strip();
             return file + ": no such file" + (likely.isEmpty() ? "" : " (" + likely + ")");
@@ -28,7 +28,7 @@ public final class IoMessages {
             return file + ": permission denied";
         }
         if (e instanceof FileAlreadyExistsException taken) {
-            return file + ": " + taken.getFile() + " is no folder";
+            return file + ": " + taken.getFile() + " is not a folder";
         }
         String reason = e instanceof FileSystemException system ? system.getReason() : e.getMessage();
         return file + ": " + (reason == null ? "cannot be read (" + e.getClass().getSimpleName() + ")" : reason);

@@ -133,14 +133,14 @@ final class JsonFields {
     private Found parse(String object) {
         if (!object.startsWith("{")) {
             throw new MalformedDataException(
-                    0, "not a JSON object", "{…} or an array of such, not " + MalformedDataException.quote(object));
+                    0, "not a JSON object", "{…} or an array of objects, not " + MalformedDataException.quote(object));
         }
         try (JsonParser parser = JSON.getFactory().createParser(object)) {
             parser.nextToken();
             Members members = new Members();
             members.read(parser, 0);
             if (parser.nextToken() != null) {
-                throw new MalformedDataException(0, "something after the JSON object", "one object on a line");
+                throw new MalformedDataException(0, "extra text after the JSON object", "one object per line");
             }
             return members.found();
         } catch (IOException e) {
@@ -198,10 +198,8 @@ final class JsonFields {
         }
 
         private String noString(JsonToken value) {
-            String columns = value == JsonToken.START_OBJECT
-                    ? "; pandas writes a text a record with to_json(orient=\"records\")"
-                    : "";
-            return "field '" + textName + "' is no string (expected the text" + columns + ")";
+            String columns = value == JsonToken.START_OBJECT ? "; in pandas, use to_json(orient=\"records\")" : "";
+            return "field '" + textName + "' is not a string (expected the text" + columns + ")";
         }
 
         /** A string, or an array that holds a text in parts; null if the value is neither. */
@@ -276,7 +274,9 @@ final class JsonFields {
         return name.equals(textName)
                 || plain.equals(Field.TEXT.usual())
                 || Field.TEXT.others().contains(plain)
-                || (!otherText.isEmpty() && name.equals(otherText.get(otherText.size() - 1)) && !FieldNames.VALUES.contains(name));
+                || (!otherText.isEmpty()
+                        && name.equals(otherText.get(otherText.size() - 1))
+                        && !FieldNames.VALUES.contains(name));
     }
 
     /** Returns the path of the text that {@link #find} found in this object. */

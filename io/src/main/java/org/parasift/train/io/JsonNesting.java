@@ -169,13 +169,18 @@ final class JsonNesting {
     }
 
     /** Returns the length of a text, which may be in parts or wrapped, as in {@code {"rendered": "…"}}. */
- private static int length(String name, JsonNode value) {
-  int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(name, value)).length();
-  return length > 0 || !value.isObject() ? length
-    : FieldNames.VALUES.stream().map(value::path).filter(JsonNode::isTextual).mapToInt(text -> text.asText().length()).sum();
- }
+    private static int length(String name, JsonNode value) {
+        int length = (value.isTextual() ? value.asText() : JsonParagraphs.of(name, value)).length();
+        return length > 0 || !value.isObject()
+                ? length
+                : FieldNames.VALUES.stream()
+                        .map(value::path)
+                        .filter(JsonNode::isTextual)
+                        .mapToInt(text -> text.asText().length())
+                        .sum();
+    }
 
- static boolean hasTitle(JsonNode node) {
+    static boolean hasTitle(JsonNode node) {
         return node.has("title") || node.has("headline");
     }
 }

@@ -110,7 +110,7 @@ public final class JsonReader extends DataReader {
         }
         mayHoldSeveral = !together.isEmpty();
         if (mayHoldSeveral) {
-            notices.add("one object that holds several records", where());
+            notices.add("read one JSON object as a table of records", where());
             objects.takeBetween();
             return null;
         }

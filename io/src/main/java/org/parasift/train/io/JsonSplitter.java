@@ -136,7 +136,7 @@ final class JsonSplitter {
             } else if (isMark(at)) {
                 at += BYTE_ORDER_MARK - 1;
             } else if (isComment(at)) {
-                notices.add("comments left out", name);
+                notices.add("skipped comment lines", name);
                 while (at < window.size() && !isLineEnd(at) && (at + 1 < window.size() || window.fill())) {
                     at++;
                 }
@@ -147,7 +147,7 @@ final class JsonSplitter {
             at++;
         }
         if (depth > 0) {
-            notices.add("an array that never ends; the file may be cut off", name);
+            notices.add("unclosed array; the file may be cut off", name);
         }
         pass(window.size());
         depth = 0;

@@ -59,7 +59,7 @@ public final class TableReader extends DataReader {
                 .append(raw(0, window.start()));
 
         if (header.title()) {
-            notices.add("lines above the header left out", options.name());
+            notices.add("skipped lines above the header", options.name());
         }
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
@@ -134,7 +134,7 @@ public final class TableReader extends DataReader {
                         row.countUpTo(window.start() + options.largest()));
             }
             if (isHeader()) {
-                notices.add("the header once more, left out", options.name() + ":" + begin);
+                notices.add("skipped a repeated header row", options.name() + ":" + begin);
             } else if (!isEmpty()) {
                 String wrong = wrongCount();
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
@@ -177,7 +177,7 @@ public final class TableReader extends DataReader {
         row.backslash(escapes);
         for (Quotes quotes : new Quotes[] {Quotes.STRAY, Quotes.LITERAL}) {
             if (cut(quotes) && row.wrong().isEmpty() && row.count() == width) {
-                notices.add("quotation marks that end no value, taken as they stand", options.name() + ":" + line);
+                notices.add("unescaped quotation marks were kept as text", options.name() + ":" + line);
                 return;
             }
         }
@@ -361,7 +361,12 @@ public final class TableReader extends DataReader {
         }
         return rest.isOpen()
                 ? new DataRecord(
-                        begin, number, cut.values(), cut.wrong() + ", for its quotes are never closed", cut.json(), "")
+                        begin,
+                        number,
+                        cut.values(),
+                        cut.wrong() + ", because a quoted value is never closed",
+                        cut.json(),
+                        "")
                 : cut;
     }
 }

@@ -95,9 +95,10 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
                                 .substring(start, (int) parser.currentLocation().getCharOffset())
                         : token;
                 text = start == object.start() ? cells.size() : text;
- if (start < object.start() && object.end() <= start + literal.length()) {
-  literal = literal.substring(0, object.start() - start) + "null" + literal.substring(object.end() - start);
- }
+                if (start < object.start() && object.end() <= start + literal.length()) {
+                    literal = literal.substring(0, object.start() - start) + "null"
+                            + literal.substring(object.end() - start);
+                }
                 literals.add(literal);
                 cells.add(string ? token : value == JsonToken.VALUE_NULL ? "" : literal);
             }

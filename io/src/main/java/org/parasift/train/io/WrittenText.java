@@ -29,11 +29,11 @@ public record WrittenText(RecordOptions options, Notices notices) {
     public String of(String value, long line) {
         String text = listed(value);
         if (!text.equals(value)) {
-            notices.add("a list as text, each element of which is a paragraph", options.name() + ":" + line);
+            notices.add("read a list as one paragraph per element", options.name() + ":" + line);
         }
         String plain = options.markup().apply(text);
         if (!plain.equals(text)) {
-            notices.add("a text in HTML, read as a page is", options.name() + ":" + line);
+            notices.add("HTML converted to text", options.name() + ":" + line);
         }
         return plain;
     }
@@ -62,7 +62,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
         if (value.indexOf("\\n") < 0 || !LINE_END.matcher(value).find()) {
             return of(value, line);
         }
-        notices.add("\\n in a text, taken as the end of a line", options.name() + ":" + line);
+        notices.add("\\n in a text was read as a line break", options.name() + ":" + line);
         StringBuilder text = new StringBuilder(value.length());
         for (int i = 0; i < value.length(); i++) {
             char following = value.charAt(i) == '\\' && i + 1 < value.length() ? value.charAt(i + 1) : 0;

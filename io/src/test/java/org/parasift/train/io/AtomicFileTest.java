@@ -66,7 +66,7 @@ class AtomicFileTest {
         }
         Path circle = Files.createSymbolicLink(folder.resolve("circle"), Path.of("circle"));
         assertThatThrownBy(() -> AtomicFile.write(circle, "text"))
-                .hasMessage(circle + ": links that lead in a circle (expected the name of a file)");
+                .hasMessage(circle + ": a symbolic link loop (expected a file name)");
         assertThat(circle).isSymbolicLink();
     }
 

@@ -241,7 +241,7 @@ class DecompressionTest {
         for (byte[] bomb : new byte[][] {gzip(zeros), zstd(zeros), xz(zeros)}) {
             assertThatThrownBy(() -> read(bomb, "x"))
                     .hasMessage(
-                            "unpacks to more than 200 times its size, like a bomb (see --largest-ratio if it is none)");
+                            "unpacks to more than 200 times its size (possible decompression bomb; see --largest-ratio)");
         }
     }
 

@@ -31,7 +31,7 @@ public final class XmlText {
     private static final Map<String, String> OTHERS = Map.ofEntries(
             Map.entry("urlset", "a sitemap"),
             Map.entry("sitemapindex", "a sitemap"),
-            Map.entry("mediawiki", "a dump of a wiki"),
+            Map.entry("mediawiki", "a wiki dump"),
             Map.entry("svg", "an image"),
             Map.entry("plist", "a property list"));
 
@@ -54,15 +54,15 @@ public final class XmlText {
     private static final Pattern PLAIN_LINES =
             Pattern.compile("\\S[ \\t]*\\n[ \\t]*\\n\\s*\\S|.{121}\\n\\s*\\S|\\S[ \\t]*\\n.{121}");
 
- private static final Pattern SENTENCE_BREAK = Pattern.compile("[.!?。\"”][ \\t]*+\\n\\S");
- private static final Pattern CONTINUATION = Pattern.compile("\\n[ \\t\\p{Ll}]");
+    private static final Pattern SENTENCE_BREAK = Pattern.compile("[.!?。\"”][ \\t]*+\\n\\S");
+    private static final Pattern CONTINUATION = Pattern.compile("\\n[ \\t\\p{Ll}]");
 
     /** What tells about a text. */
     private static final Set<String> ABOUT = TextLines.names("teiheader fw meta metadata docdata pubdata comments");
 
     private static final Pattern LINE_END = Pattern.compile("\\R");
 
-private XmlText() {}
+    private XmlText() {}
 
     /** An article with its id, which may be empty, and its other columns. */
     public record Article(String id, String text, Map<String, String> fields) {
@@ -239,13 +239,16 @@ private XmlText() {}
         }
 
         /** Returns whether line breaks separate paragraphs, rather than wrap one. */
- private static boolean hasParagraphs(String text, Node parent) {
-  return PLAIN_LINES.matcher(text).find()
-    || (parent instanceof Element element && !PARAGRAPHS.contains(name(element)) && !PARTS.contains(name(element))
-       && SENTENCE_BREAK.matcher(text).find() && !CONTINUATION.matcher(text.strip()).find());
- }
+        private static boolean hasParagraphs(String text, Node parent) {
+            return PLAIN_LINES.matcher(text).find()
+                    || (parent instanceof Element element
+                            && !PARAGRAPHS.contains(name(element))
+                            && !PARTS.contains(name(element))
+                            && SENTENCE_BREAK.matcher(text).find()
+                            && !CONTINUATION.matcher(text.strip()).find());
+        }
 
- void addLines(String all) {
+        void addLines(String all) {
             for (String line : all.split("\\R", -1)) {
                 text.add(line);
                 text.endLine();

@@ -53,13 +53,15 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         FolderFiles found = new FolderFiles(Path.of(name), asked);
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
         if (found.files.isEmpty()) {
-            String first = found.others.isEmpty() ? "" : "; name such files as " + Collections.min(found.others);
+            String first = found.others.isEmpty()
+                    ? ""
+                    : "; other files must be passed by name, such as " + Collections.min(found.others);
             throw new InvalidInputException(
                     name, 0, "a folder without articles", "text, pages, JSON, XML or crawls in it" + first);
         }
         Collections.sort(found.others);
-        found.others.forEach(
-                other -> notices.skip("a file of another kind", "; name such files to read them", other.toString()));
+        found.others.forEach(other ->
+                notices.skip("a file of another type", "; pass such files by name to read them", other.toString()));
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()

@@ -173,7 +173,7 @@ final class FormatDetector {
     private static Optional<Format> table(String start, ReadOptions options) {
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header))) {
-            throw new MalformedDataException(0, "what may be a table", "a text; see --from csv and --from text");
+            throw new MalformedDataException(0, "a file that may be a table", "a text; see --from csv and --from text");
         }
         return known;
     }

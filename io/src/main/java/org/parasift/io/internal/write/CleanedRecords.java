@@ -1,11 +1,12 @@
 package org.parasift.io.internal.write;
-import java.util.stream.Collectors;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
@@ -140,10 +141,14 @@ public final class CleanedRecords {
                         text.origin().encoding())
                 .put("written", out.length());
         // A table that was not text, such as a workbook, is restored in the output format.
- boolean converted = !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
- byte[] source = converted
-   ? rows.stream().map(row -> into.line(row, null, where)).collect(Collectors.joining("", head, "")).getBytes(StandardCharsets.UTF_8)
-   : RemovedRecord.source(text);
+        boolean converted =
+                !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
+        byte[] source = converted
+                ? rows.stream()
+                        .map(row -> into.line(row, null, where))
+                        .collect(Collectors.joining("", head, ""))
+                        .getBytes(StandardCharsets.UTF_8)
+                : RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));
         String cell = CleanedTable.quote(rest, into.separator());
         String written = out.toString();

@@ -78,7 +78,7 @@ final class OriginalText {
                     + JsonObject.withBreaks(object, breaks)
                     + record.path("lineEnd").asText("\n");
         } catch (JsonProcessingException e) {
-            throw new MalformedDataException(0, "a line that is no JSON");
+            throw new MalformedDataException(0, "a line that is not JSON");
         }
     }
 

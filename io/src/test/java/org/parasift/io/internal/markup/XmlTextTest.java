@@ -32,9 +32,9 @@ class XmlTextTest {
                 "<doc><text>␊One.␊␊Two␊wrapped.␊</text></doc> => One.||Two|wrapped.",
                 "<doc><text>One␊  wrapped.</text></doc> => One wrapped.",
                 "<doc><text>They met.␊Subscribe now</text></doc> => They met.|Subscribe now",
-"<doc><p>They met.␊Then they left.</p></doc> => They met. Then they left.",
-"<doc><text>They met&#13;␊on Monday.</text></doc> => They met on Monday.",
-"<a><![CDATA[Talks <go> on.]]></a> => Talks <go> on.",
+                "<doc><p>They met.␊Then they left.</p></doc> => They met. Then they left.",
+                "<doc><text>They met&#13;␊on Monday.</text></doc> => They met on Monday.",
+                "<a><![CDATA[Talks <go> on.]]></a> => Talks <go> on.",
             })
     void anArticleGivesItsParagraphs(String xml, String text) {
         assertThat(XmlText.of("<?xml version='1.0'?>\n" + xml.replace('␊', '\n')))
