@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -30,8 +31,8 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Creates a cleaner that uses the built-in model for English news. It also removes articles that are not about
-     * geopolitics, unless you call {@link #anySubject()}.
+     * Creates a cleaner that uses the built-in models for English text and for web pages. It also removes English
+     * articles that are not about geopolitics, unless you call {@link #anySubject()}.
      *
      * @return a cleaner with no phrase rules
      */
@@ -50,8 +51,8 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Cleans plain text or Markdown in which each non-blank line is a paragraph. For HTML, first convert the page with
-     * {@code ArticleIO.fromHtml} from {@code parasift-io}.
+     * Cleans plain text or Markdown in which each non-blank line is a paragraph. For HTML, use {@link
+     * #clean(WebPage)}.
      *
      * @param text the whole article; blank text is returned unchanged
      * @return the cleaned text, the removed spans and the outcome
@@ -68,6 +69,37 @@ public final class ArticleCleaner {
      */
     public CleanedArticle clean(Article article) {
         return new CleanedArticle(article, classifier, rules.classify(classifier, article), keepAtLeast);
+    }
+
+    /**
+     * Cleans a web page, by its markup if the classifier has a {@linkplain ParagraphClassifier#withMarkup markup model}. The
+     * built-in classifier has one.
+     *
+     * @param page the page, for example from {@code ArticleIO.fromHtml} in {@code parasift-io}
+     * @return the cleaned text, the removed spans and the outcome; offsets refer to {@link WebPage#article()}
+     */
+    public CleanedArticle clean(WebPage page) {
+        return with(own -> own.forPage(page)).clean(page.article());
+    }
+
+    /** {@return a cleaner that also removes the headline, standfirst and captions of web pages} */
+    public ArticleCleaner bodyOnly() {
+        return with(ParagraphClassifier::bodyOnly);
+    }
+
+    /** {@return a cleaner that ignores markup and classifies web pages by their text} */
+    public ArticleCleaner textOnly() {
+        return with(ParagraphClassifier::textOnly);
+    }
+
+    /**
+     * Reconfigures the classifier and keeps all other settings.
+     *
+     * @param change derives the new classifier from the current one
+     * @return a cleaner with the new classifier
+     */
+    public ArticleCleaner with(UnaryOperator<ParagraphClassifier> change) {
+        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast);
     }
 
     /**

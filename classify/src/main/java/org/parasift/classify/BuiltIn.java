@@ -4,17 +4,25 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 
-/** The model that travels in this jar. */
+/** Reads the models in this jar. */
 final class BuiltIn {
     private BuiltIn() {}
 
+    interface Parser<T> {
+        T read(InputStream in) throws IOException;
+    }
+
     static Model model(String resource) {
+        return read(resource, ModelFile::read);
+    }
+
+    static <T> T read(String resource, Parser<T> parser) {
         try (InputStream in = BuiltIn.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new ModelFormatException("no built-in model: this parasift-classify was built without " + resource
                         + " (load a model of your own)");
             }
-            return ModelFile.read(in);
+            return parser.read(in);
         } catch (IOException e) {
             throw new UncheckedIOException("reading the built-in model", e);
         }

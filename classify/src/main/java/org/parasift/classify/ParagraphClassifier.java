@@ -6,14 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
+import org.parasift.token.Tokens;
 
 /**
- * Classifies the paragraphs of articles, and plain texts. Immutable and thread-safe: one is enough for a whole server.
+ * Classifies the paragraphs of articles and web pages, or single texts. Immutable and thread-safe.
  *
  * <pre>{@code
  * ParagraphClassifier classifier = ParagraphClassifier.builtIn();
@@ -28,17 +30,35 @@ public final class ParagraphClassifier {
     private final Model model;
     private final Pipeline pipeline;
     private final int dropLabel;
-    /** Of a news model. */
+    /** Null unless the model is a news model. */
     private final @Nullable LanguageCheck language;
 
     private final ThreadLocal<Session> sessions;
     private final long site;
     private final String title;
+    private final Markup markup;
+
+    /** The predictions for {@code markup.page}, computed on first use. */
+    private volatile @Nullable PagePredictions predictions;
+
+    /**
+     * How web pages are classified.
+     *
+     * @param model null for text-only classification; a supplier, so that plain text never loads the built-in model
+     * @param page the page that this classifier was configured for, if any
+     */
+    private record Markup(
+            @Nullable Supplier<MarkupModel> model,
+            boolean bodyOnly,
+            @Nullable WebPage page) {
+        static final Markup NONE = new Markup(null, false, null);
+    }
 
     private ParagraphClassifier(Model model) {
         this.sessions = ThreadLocal.withInitial(this::session);
         this.site = LineMemory.siteKey("");
         this.title = "";
+        this.markup = Markup.NONE;
         this.model = model;
         this.pipeline = model.pipeline();
         this.dropLabel = model.labels().indexOf(model.policy().dropLabel());
@@ -48,9 +68,10 @@ public final class ParagraphClassifier {
                 : null;
     }
 
-    /** Creates a cheap copy for another site or title. */
-    private ParagraphClassifier(ParagraphClassifier other, long site, String title) {
+    /** Creates a cheap copy for another article. */
+    private ParagraphClassifier(ParagraphClassifier other, long site, String title, Markup markup) {
         this.title = title;
+        this.markup = markup;
         this.sessions = other.sessions;
         this.site = site;
         this.model = other.model;
@@ -60,25 +81,21 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * With the model that comes with this jar: for English news articles, one line a paragraph, its labels
-     * {@code on-topic} (the story) and {@code spam} (the site around it, and parts of other stories). It is read at the
-     * first call and shared by all.
+     * Returns the classifier with the built-in models, which are read on first use. Its labels are {@code on-topic} and
+     * {@code spam}. Plain text must be English news with one paragraph per line; {@linkplain #forPage web pages} can be in any
+     * language.
      *
-     * <p>Articles that are not about geopolitics are spam as a whole; for any subject take {@link Model#anySubject()} of its
-     * {@linkplain #model() model}.
+     * <p>English articles that are not about geopolitics are spam as a whole; see {@link ArticleCleaner#anySubject()}. The
+     * model's {@linkplain Model#manifest() manifest} lists its training data and metrics.
      *
-     * <p>It was made from scraped news articles, pages and headlines of public collections whose licences permit it; the
-     * model's {@linkplain Model#manifest() manifest} names the files with their hashes and what the model is worth on
-     * articles and sites it has not seen. On sites that it has not seen it errs more often; on other languages, on other
-     * sorts of text and on single lines without their article it has not been measured.
-     *
+     * @return the shared classifier
      * @throws ModelFormatException if the jar was built without a model
      */
     public static ParagraphClassifier builtIn() {
         synchronized (ParagraphClassifier.class) {
             ParagraphClassifier classifier = builtIn;
             if (classifier == null) {
-                classifier = of(BuiltIn.model("news.psm"));
+                classifier = of(BuiltIn.model("news.psm")).withMarkup(MarkupModel::builtIn);
                 builtIn = classifier;
             }
             return classifier;
@@ -86,34 +103,75 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * With the model of a file.
+     * Loads a classifier from a model file. It classifies web pages by their text.
      *
+     * @param file the {@code .psm} file
+     * @return the classifier
+     * @throws IOException if the file cannot be read
      * @throws ModelFormatException if the file is not a model that this version can use
      */
     public static ParagraphClassifier load(Path file) throws IOException {
         return of(ModelFile.read(file));
     }
 
-    /** With a model. */
+    /**
+     * Creates a classifier that uses only the given model. It classifies web pages by their text.
+     *
+     * @param model the model
+     * @return the classifier
+     */
     public static ParagraphClassifier of(Model model) {
         return new ParagraphClassifier(model);
     }
 
-    /** The model. */
+    /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
     public Model model() {
         return model;
     }
 
     /**
-     * The same for articles of one site. A model that remembers what recurs on sites then judges by the lines of this site alone;
-     * to others it makes no difference.
+     * Sets the model for web pages.
      *
-     * @param name the site; empty if it is not known. Asked for only if the model remembers lines
+     * @param markupModel supplies the model, such as {@code MarkupModel::builtIn}; called for each page
+     * @return a classifier that uses the markup of pages
+     */
+    public ParagraphClassifier withMarkup(Supplier<MarkupModel> markupModel) {
+        return with(new Markup(markupModel, markup.bodyOnly, markup.page));
+    }
+
+    /** {@return a classifier that ignores markup and classifies web pages by their text} */
+    public ParagraphClassifier textOnly() {
+        return with(Markup.NONE);
+    }
+
+    /** {@return a classifier whose markup model also drops the headline, standfirst and captions of web pages} */
+    public ParagraphClassifier bodyOnly() {
+        return with(new Markup(markup.model, true, markup.page));
+    }
+
+    /**
+     * Supplies the markup and declared title of a page. They apply when you classify or explain {@link WebPage#article()}.
+     *
+     * @param page the page
+     * @return a classifier for that page; this classifier if it has no markup model
+     */
+    public ParagraphClassifier forPage(WebPage page) {
+        String known = title.isEmpty() ? page.metadata().title() : title;
+        return markup.model == null
+                ? this
+                : new ParagraphClassifier(this, site, known, new Markup(markup.model, markup.bodyOnly, page));
+    }
+
+    /**
+     * Selects the site for models that store recurring lines per site.
+     *
+     * @param name supplies the site name, or an empty string if it is unknown; called only if the model needs it
+     * @return a classifier for articles from that site
      */
     public ParagraphClassifier forSite(Supplier<String> name) {
         return pipeline.recurring() == null
                 ? this
-                : new ParagraphClassifier(this, LineMemory.siteKey(name.get()), title);
+                : new ParagraphClassifier(this, LineMemory.siteKey(name.get()), title, markup);
     }
 
     /**
@@ -123,7 +181,16 @@ public final class ParagraphClassifier {
      * @return a classifier for the article with that title
      */
     public ParagraphClassifier withTitle(Supplier<String> articleTitle) {
-        return pipeline.topic() == null ? this : new ParagraphClassifier(this, site, articleTitle.get());
+        return pipeline.topic() == null ? this : new ParagraphClassifier(this, site, articleTitle.get(), markup);
+    }
+
+    /** Returns a classifier with the same settings and another model. */
+    ParagraphClassifier with(Model other) {
+        return new ParagraphClassifier(of(other), site, title, markup);
+    }
+
+    private ParagraphClassifier with(Markup other) {
+        return new ParagraphClassifier(this, site, title, other);
     }
 
     /**
@@ -133,16 +200,24 @@ public final class ParagraphClassifier {
      * @return the topic, or empty if the model has no {@linkplain Model#topicModel() topic model}
      */
     public Optional<Topic> topic(Article article) {
-        return model.topicModel().isEmpty() ? Optional.empty() : reopen(article).topic();
+        if (model.topicModel().isEmpty()) {
+            return Optional.empty();
+        }
+        PagePredictions page = page(article);
+        return page == null ? reopen(article).topic() : page.topic();
     }
 
-    /** Returns a classifier for the same site and title with another model. */
-    ParagraphClassifier with(Model other) {
-        return new ParagraphClassifier(of(other), site, title);
-    }
-
-    /** A verdict for each paragraph, in their order. */
+    /**
+     * Classifies every paragraph of an article.
+     *
+     * @param article the article
+     * @return one prediction per paragraph, in order
+     */
     public List<Verdict> classify(Article article) {
+        PagePredictions page = page(article);
+        if (page != null) {
+            return article.paragraphs().stream().map(page::verdict).collect(Collectors.toCollection(ArrayList::new));
+        }
         Session session = open(article);
         List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
         for (Paragraph paragraph : article.paragraphs()) {
@@ -151,7 +226,12 @@ public final class ParagraphClassifier {
         return verdicts;
     }
 
-    /** The verdict on a text that stands alone; blank text and text of unknown words get the model's prior, but are never dropped for it. */
+    /**
+     * Classifies a single text. A blank text, or one with only unknown words, gets the model's prior and is never dropped.
+     *
+     * @param text the text, treated as one paragraph
+     * @return the prediction
+     */
     public Verdict classifyText(String text) {
         Session session = sessions.get();
         session.at(site);
@@ -160,29 +240,92 @@ public final class ParagraphClassifier {
         return verdict(session, new Paragraph(0, 0, 0, text.length()));
     }
 
-    /** Why a paragraph gets its verdict. */
+    /**
+     * Explains the prediction for one paragraph.
+     *
+     * @param article the article
+     * @param paragraph the zero-based paragraph index
+     * @return the prediction and the contributions to its score
+     */
     public Explanation explain(Article article, int paragraph) {
-        Session session = open(article);
-        return explanation(session, article.paragraphs().get(paragraph));
+        PagePredictions page = page(article);
+        Paragraph chosen = article.paragraphs().get(paragraph);
+        return page == null ? explanation(open(article), chosen) : page.explanation(chosen);
     }
 
-    /** The same for each paragraph, in their order; the article is read once. */
+    /**
+     * Explains the predictions for all paragraphs, analysing the article once.
+     *
+     * @param article the article
+     * @return one explanation per paragraph, in order
+     */
     public List<Explanation> explain(Article article) {
+        PagePredictions page = page(article);
+        if (page != null) {
+            return article.paragraphs().stream().map(page::explanation).toList();
+        }
         Session session = open(article);
         return article.paragraphs().stream()
                 .map(paragraph -> explanation(session, paragraph))
                 .toList();
     }
 
-    /** Describes why a paragraph is dropped. Reuses this thread's analysis if it classified the article last. */
+    /** Explains the text model's prediction. Reuses this thread's analysis if it classified the article last. */
+    Explanation explainAgain(Article article, Paragraph paragraph) {
+        return explanation(reopen(article), paragraph);
+    }
+
+    /** Describes why a paragraph is dropped. */
     String removalReason(Article article, Verdict verdict) {
         if (verdict.basis() == Basis.SUBJECT) {
             return RemovalReasons.OFF_TOPIC;
         }
-        Explanation why = explanation(reopen(article), verdict.paragraph());
+        PagePredictions page = page(article);
+        if (page != null) {
+            return page.removalReason(verdict);
+        }
+        Explanation why = explainAgain(article, verdict.paragraph());
         return model.judgesSubject() && why.output() == Model.SUBJECT
                 ? RemovalReasons.OFF_TOPIC
                 : RemovalReasons.of(why, model.policy().dropLabel());
+    }
+
+    /** Returns the markup model's predictions if the article is the text of the configured page. */
+    private @Nullable PagePredictions page(Article article) {
+        if (markup.model == null || markup.page == null || !isSame(markup.page.article(), article)) {
+            return null;
+        }
+        PagePredictions known = predictions;
+        if (known == null) {
+            known = new PagePredictions(textOnly(), markup.model.get(), markup.page, markup.bodyOnly);
+            predictions = known;
+        }
+        return known;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // a shortcut: a record compares all its paragraphs
+    private static boolean isSame(Article one, Article other) {
+        return one == other || one.equals(other);
+    }
+
+    /** Applies the language check and the topic filter to an article without classifying its paragraphs. */
+    PagePredictions.ArticleTopic articleTopic(Article article, boolean foreign) {
+        Session session = open(article);
+        char[] chars = article.text().toCharArray();
+        if (foreign
+                || chars.length == 0
+                || (language != null && language.isUnknown(chars, 0, chars.length, new Tokens()))) {
+            return new PagePredictions.ArticleTopic(false, Optional.of(Topic.NOT_CHECKED), false, List.of());
+        }
+        TopicFilter.State topic = session.judge().topic();
+        List<Reason> reasons = List.of();
+        if (model.judgesSubject()) {
+            if (topic == null) {
+                session.classify(0); // older models score the topic with their paragraph trees
+            }
+            reasons = session.judge().reasons(Model.SUBJECT);
+        }
+        return new PagePredictions.ArticleTopic(true, session.topic(), topic != null && topic.isUncertain(), reasons);
     }
 
     /** Opens an article unless this thread classified it last. */
@@ -221,10 +364,10 @@ public final class ParagraphClassifier {
         return new Explanation(verdict, model.labels().get(label), output, score, reasons);
     }
 
-    /** A way to classify without allocating, for one thread. */
+    /** {@return a new session, which classifies text on one thread without allocating} */
     public Session session() {
         LanguageCheck check = language;
-        // Models without second trees judge Markdown as they did when they were made.
+        // Models without a second stage were trained without Markdown handling.
         boolean readsForms = model.secondTrees().isPresent();
         ParagraphPredictor predictor = new ParagraphPredictor(pipeline);
         Guards guards = check == null ? null : new Guards(check, new Sentences(predictor.forParts()), readsForms);
@@ -259,7 +402,7 @@ public final class ParagraphClassifier {
                 basis);
     }
 
-    /** Whether a paragraph that is dropped would stay in an article on any subject. */
+    /** Returns whether a dropped paragraph would be kept without the topic filter. */
     private boolean isForSubject(ParagraphPredictor judge) {
         return dropLabel == 1
                 && model.judgesSubject()

@@ -1,5 +1,9 @@
 package org.parasift.classify;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
 /** Describes why a paragraph was removed, as a short phrase without numbers so that reports can group by it. */
 final class RemovalReasons {
     static final String OFF_TOPIC = "article is off-topic";
@@ -29,6 +33,46 @@ final class RemovalReasons {
             }
         }
         return specific.isEmpty() ? general : specific;
+    }
+
+    /** Describes why the markup model dropped a block, by the group of features that contributes most. */
+    static String ofBlock(List<Reason> reasons) {
+        Map<String, Double> support = new LinkedHashMap<>();
+        for (Reason reason : reasons) {
+            if (reason.feature().equals("part:body-only")) {
+                return "headline, standfirst or caption";
+            }
+            support.merge(markup(reason), reason.contribution(), Double::sum);
+        }
+        support.remove("");
+        return support.entrySet().stream()
+                .filter(group -> group.getValue() > NOTABLE)
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse("outside the main text of the page");
+    }
+
+    private static String markup(Reason reason) {
+        if (reason.value() <= 0) {
+            return "";
+        }
+        return switch (reason.feature()) {
+            case "class:comment", "phrase:comment" -> "reader comments";
+            case "tag:nav", "class:menu", "class:tags", "class:contents" -> "navigation";
+            case "tag:footer", "class:footer" -> "page footer";
+            case "tag:aside", "class:sidebar" -> "sidebar";
+            case "class:related", "class:teaser", "phrase:more" -> "link to other stories";
+            case "class:credit", "phrase:credit" -> "image or source credit";
+            case "class:author", "phrase:author" -> "byline or author note";
+            case "tag:time", "class:date", "phrase:date" -> "timestamp";
+            case "class:share", "class:subscribe", "phrase:subscribe", "phrase:social" ->
+                "subscription or sharing prompt";
+            case "class:promo", "phrase:advert" -> "advertisement";
+            case "class:dialog", "phrase:legal" -> "legal or cookie notice";
+            case "copy:distance" -> "repeats earlier text";
+            case "link:text" -> reason.value() > 0.5 ? "mostly links" : "";
+            default -> "";
+        };
     }
 
     /** Names what a feature detects when its value is positive; empty for features that measure something general. */

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.WebPage;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
@@ -26,7 +27,7 @@ import org.parasift.train.io.WrittenText;
  * Reads and writes articles in every supported format. This is the entry point of {@code parasift-io}.
  *
  * <pre>{@code
- * Article page = ArticleIO.fromHtml(html);
+ * WebPage page = ArticleIO.fromHtml(html);
  * String story = ArticleCleaner.builtIn().clean(page).text();
  * }</pre>
  *
@@ -38,13 +39,13 @@ public final class ArticleIO {
     private ArticleIO() {}
 
     /**
-     * Extracts the visible text of an HTML page or fragment, one paragraph per block.
+     * Parses an HTML page or fragment for {@link ArticleCleaner#clean(WebPage)}.
      *
      * @param html the markup
-     * @return an article with an empty id; its offsets refer to the extracted text
+     * @return the visible text, one paragraph per block, with the page's structure and declared metadata
      */
-    public static Article fromHtml(String html) {
-        return ParagraphSplitter.split("", HtmlText.of(html));
+    public static WebPage fromHtml(String html) {
+        return HtmlText.page("", html);
     }
 
     /**

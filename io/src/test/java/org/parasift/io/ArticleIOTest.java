@@ -90,6 +90,7 @@ class ArticleIOTest {
     @ValueSource(strings = {"hidden id='S:0'", "hidden='until-found'", "style='backface-visibility:hidden'"})
     void visibleTextIsExtracted(String attributes) {
         assertThat(ArticleIO.fromHtml("<p hidden>No</p><div " + attributes + ">Story</div>")
+                        .article()
                         .text())
                 .isEqualTo("Story\n");
     }

@@ -3,6 +3,8 @@ package org.parasift.spark;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -17,20 +19,23 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
+import org.parasift.classify.PageMetadata;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.WebPage;
 import org.parasift.io.ArticleIO;
+import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.Decimals;
-import org.parasift.text.Article;
 
-/** Judges articles as the verbs {@code classify} and {@code clean} do, and puts the result into columns. Owned by one task. */
+/** Classifies articles as the command line does and converts the result to column values. Owned by one task. */
 final class ArticleJudge {
-    /** Most bytes of a record, or chars of a text: every core of an executor may hold one. */
+    /** The size limit of a record in bytes, or of a text in characters. Each executor core may hold one. */
     static final int LARGEST = 64 << 20;
 
-    /** A row a paragraph. Offsets are those of UTF-16 chars in the article's text, {@code end} exclusive. */
+    /** One row per paragraph, with UTF-16 offsets into the article's text; {@code end} is exclusive. */
     static final DataType PARAGRAPHS = DataTypes.createArrayType(
             DataTypes.createStructType(new StructField[] {
                 column("index", DataTypes.IntegerType),
@@ -51,7 +56,12 @@ final class ArticleJudge {
             .add("status", DataTypes.StringType)
             .add("reason", DataTypes.StringType)
             .add("topic", DataTypes.StringType)
-            .add("topic_probability", DataTypes.DoubleType);
+            .add("topic_probability", DataTypes.DoubleType)
+            .add("title", DataTypes.StringType)
+            .add("author", DataTypes.StringType)
+            .add("published", DataTypes.StringType)
+            .add("language", DataTypes.StringType)
+            .add("url", DataTypes.StringType);
 
     private static final String PREFIX = "parasift_";
 
@@ -65,7 +75,7 @@ final class ArticleJudge {
         return DataTypes.createStructField(name, type, false);
     }
 
-    /** The columns of a corpus: what a record is called, its text, others that came in, and the verdicts. */
+    /** Returns the output schema: id, text, the other input columns, then the results. */
     static StructType besides(StructType others) {
         Set<String> taken = Arrays.stream(others.fieldNames())
                 .map(name -> name.toLowerCase(Locale.ROOT))
@@ -82,7 +92,7 @@ final class ArticleJudge {
         return all;
     }
 
-    /** Whether a column gives way to ours of the same name, which has the same value as it was read. */
+    /** Returns whether an input column is replaced by the output column with the same name and value. */
     static boolean replaces(ReadOptions how, String column) {
         return (column.equals("id") && how.id().equals(column))
                 || (column.equals("text") && how.text().equals(column));
@@ -92,14 +102,19 @@ final class ArticleJudge {
         return taken.contains(name) ? PREFIX + name : name;
     }
 
-    /**
-     * The values of {@link #COLUMNS} for an article.
-     *
-     * @param site see {@link ParagraphClassifier#forSite}
-     * @param title see {@link ParagraphClassifier#withTitle}
-     */
-    Object[] judge(Article article, Supplier<String> site, Supplier<String> title) {
-        CleanedArticle result = cleaner.forSite(site).withTitle(title).clean(article);
+    /** Returns the values of {@link #COLUMNS} for a record; the site and title may come from outside its origin. */
+    Object[] judge(Document.Text document, Supplier<String> site, Supplier<String> title) {
+        Optional<WebPage> page = document.origin().page();
+        ArticleCleaner own = cleaner.forSite(site).withTitle(title);
+        return values(
+                own.with(classifier -> page.map(classifier::forPage).orElse(classifier))
+                        .clean(document.article()),
+                page);
+    }
+
+    private static Object[] values(CleanedArticle result, Optional<WebPage> page) {
+        Map<String, String> declared =
+                page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
         OptionalDouble geopolitics = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
             rows(result.verdicts()),
@@ -109,11 +124,16 @@ final class ArticleJudge {
             "ok",
             null,
             result.topic().map(topic -> topic.status().field()).orElse(null),
-            geopolitics.isPresent() ? Double.valueOf(Decimals.probability(geopolitics.getAsDouble())) : null
+            geopolitics.isPresent() ? Double.valueOf(Decimals.probability(geopolitics.getAsDouble())) : null,
+            declared.get("title"),
+            declared.get("author"),
+            declared.get("published"),
+            declared.get("language"),
+            declared.get("url")
         };
     }
 
-    /** The same for a text that stands in a column. */
+    /** Returns the values of {@link #COLUMNS} for the value of a column. */
     Object[] judge(@Nullable String text) {
         if (text == null) {
             return failed("no text");
@@ -121,30 +141,39 @@ final class ArticleJudge {
         if (text.length() > LARGEST) {
             return failed(tooLong(text));
         }
-        Article article = ArticleIO.fromValue(text);
-        return article.paragraphs().isEmpty()
+        Optional<WebPage> page = page(text);
+        CleanedArticle result = clean(text, page);
+        return result.verdicts().isEmpty()
                 ? failed("no paragraph (expected a line that is not blank)")
-                : judge(article, () -> "", () -> "");
+                : values(result, page);
     }
 
-    /** Why a text is none that has more chars than {@link #LARGEST}. */
+    private static Optional<WebPage> page(String value) {
+        return HtmlText.isPage(value) ? Optional.of(ArticleIO.fromHtml(value)) : Optional.empty();
+    }
+
+    private CleanedArticle clean(String value, Optional<WebPage> page) {
+        return page.map(cleaner::clean).orElseGet(() -> cleaner.clean(ArticleIO.fromValue(value)));
+    }
+
+    /** Describes a text that exceeds {@link #LARGEST}. */
     static String tooLong(String text) {
         return "a text of " + text.length() + " chars (expected at most " + LARGEST + ")";
     }
 
-    /** The values of {@link #COLUMNS} for a record that cannot be processed. */
+    /** Returns the values of {@link #COLUMNS} for a record that cannot be processed. */
     static Object[] failed(String reason) {
-        return new Object[] {null, null, null, null, "error", reason, null, null};
+        return Arrays.copyOf(new Object[] {null, null, null, null, "error", reason}, COLUMNS.length());
     }
 
-    /** The value of {@link #PARAGRAPHS}. */
-    Row[] paragraphs(Article article) {
-        return rows(cleaner.clean(article).verdicts());
+    /** Returns the value of {@link #PARAGRAPHS}. */
+    Row[] paragraphs(String value) {
+        return rows(clean(value, page(value)).verdicts());
     }
 
-    /** The text without the paragraphs that are dropped. */
-    String cleaned(Article article) {
-        return cleaner.clean(article).text();
+    /** Returns the text without the dropped paragraphs. */
+    String cleaned(String value) {
+        return clean(value, page(value)).text();
     }
 
     private static Row[] rows(List<Verdict> verdicts) {

@@ -7,10 +7,7 @@ import org.apache.spark.sql.RowFactory;
 import org.apache.spark.util.CollectionAccumulator;
 import org.parasift.io.document.Document;
 
-/**
- * A row for each record that a task reads: what it is called, its text, the columns that came in, and the verdicts. Behind the
- * last one the task reports.
- */
+/** Produces one output row per record of a task, and submits the task's report after the last one. */
 abstract class JudgedRows<T> implements Iterator<Row> {
     final TaskReport report = new TaskReport();
     private final Iterator<T> records;
@@ -24,13 +21,13 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         this.reports = reports;
     }
 
-    /** The article that a record is, or why it is none. */
+    /** Converts a record to an article or a failure. */
     abstract Document document(T record);
 
-    /** The values that stay as they are. */
+    /** Returns the input values that pass through unchanged. */
     abstract Object[] others(T record, Document document);
 
-    /** The site of an article. */
+    /** Returns an article's site. */
     String site(T record, Document.Text text) {
         return text.site();
     }
@@ -40,7 +37,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         return text.title();
     }
 
-    /** Adds what there is to say at the end. */
+    /** Adds final notices to the report. */
     void end() {}
 
     @Override
@@ -65,7 +62,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         String wrong = wrong(document);
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            verdicts = judge.judge(text.article(), () -> site(record, text), () -> title(record, text));
+            verdicts = judge.judge(text, () -> site(record, text), () -> title(record, text));
         } else {
             report.fail(wrong);
             verdicts = ArticleJudge.failed(wrong);
@@ -76,7 +73,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         return RowFactory.create(values);
     }
 
-    /** Why a record cannot be used; empty if it can. */
+    /** Returns why a record cannot be used, or an empty string. */
     private static String wrong(Document document) {
         return document instanceof Document.Text text
                 ? Surrogates.wrong(text.article().text())

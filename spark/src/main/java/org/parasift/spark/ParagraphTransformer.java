@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.util.UUID;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.ml.Transformer;
+import org.apache.spark.ml.param.BooleanParam;
 import org.apache.spark.ml.param.Param;
 import org.apache.spark.ml.param.ParamMap;
 import org.apache.spark.ml.util.DefaultParamsReader;
@@ -17,10 +18,11 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.MarkupOptions;
 
 /**
- * A stage of a pipeline that judges the texts of a column and adds a column with the result: {@code paragraphs},
- * {@code cleaned}, {@code removed}, {@code outcome}, {@code status} and {@code reason}, as {@link ClassifyCorpus} writes them.
+ * A pipeline stage that classifies the texts or HTML pages of a column. It adds a struct column with the result fields that
+ * {@link ClassifyCorpus} writes, such as {@code paragraphs}, {@code cleaned} and {@code status}.
  */
 public final class ParagraphTransformer extends Transformer implements DefaultParamsWritable {
     private static final long serialVersionUID = 1;
@@ -29,24 +31,31 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private final Param<String> inputCol;
     private final Param<String> outputCol;
     private final Param<String> model;
+    private final BooleanParam textOnly;
+    private final BooleanParam bodyOnly;
 
-    /** With the built-in model, from {@code text} to {@code parasift}. */
+    /** Creates a stage that reads {@code text}, writes {@code parasift} and uses the built-in models. */
     public ParagraphTransformer() {
         this("parasift_" + UUID.randomUUID().toString().substring(24));
     }
 
-    /** The same with a name; for pipelines that are read from a file. */
+    /** Creates a stage with a given id, as loading a saved pipeline does. */
     public ParagraphTransformer(String uid) {
         this.uid = uid;
         this.inputCol = new Param<>(uid, "inputCol", "column with the text");
         this.outputCol = new Param<>(uid, "outputCol", "column with the result");
         this.model = new Param<>(uid, "model", "file of the model on the driver; empty for the built-in one");
+        this.textOnly = new BooleanParam(uid, "textOnly", "whether to ignore the markup of web pages");
+        this.bodyOnly =
+                new BooleanParam(uid, "bodyOnly", "whether to drop the headline, standfirst and captions of web pages");
+        setDefault(textOnly, false);
+        setDefault(bodyOnly, false);
         setDefault(inputCol, "text");
         setDefault(outputCol, "parasift");
         setDefault(model, "");
     }
 
-    /** Reads a stage that was saved. */
+    /** Returns a reader for saved stages. */
     public static MLReader<ParagraphTransformer> read() {
         return new DefaultParamsReader<>();
     }
@@ -56,28 +65,28 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return uid;
     }
 
-    /** The column with the text. */
+    /** Returns the input column parameter. */
     public Param<String> inputCol() {
         return inputCol;
     }
 
-    /** The column with the result. */
+    /** Returns the output column parameter. */
     public Param<String> outputCol() {
         return outputCol;
     }
 
-    /** The file of the model. */
+    /** Returns the model file parameter. */
     public Param<String> model() {
         return model;
     }
 
-    /** Takes the text from this column. */
+    /** Sets the input column. */
     public ParagraphTransformer setInputCol(String column) {
         set(inputCol, column);
         return this;
     }
 
-    /** Puts the result into this column. */
+    /** Sets the output column. */
     public ParagraphTransformer setOutputCol(String column) {
         set(outputCol, column);
         return this;
@@ -89,9 +98,34 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
+    /** Returns the parameter for text-only classification. */
+    public BooleanParam textOnly() {
+        return textOnly;
+    }
+
+    /** Returns the parameter for body-only cleaning. */
+    public BooleanParam bodyOnly() {
+        return bodyOnly;
+    }
+
+    /** Sets whether to ignore the markup of web pages. A model from {@link #setModel} always does. */
+    public ParagraphTransformer setTextOnly(boolean value) {
+        set(textOnly, value);
+        return this;
+    }
+
+    /** Sets whether the markup model also drops the headline, standfirst and captions. */
+    public ParagraphTransformer setBodyOnly(boolean value) {
+        set(bodyOnly, value);
+        return this;
+    }
+
     @Override
     public Dataset<Row> transform(Dataset<?> texts) {
-        Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), texts.sparkSession());
+        MarkupOptions.Choice pages = getOrDefault(model).isEmpty() && !(Boolean) getOrDefault(textOnly)
+                ? MarkupOptions.Choice.builtIn((Boolean) getOrDefault(bodyOnly))
+                : MarkupOptions.Choice.TEXT_ONLY;
+        Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), pages, texts.sparkSession());
         return texts.withColumn(
                 getOrDefault(outputCol), SqlFunctions.judging(shared).apply(functions.col(getOrDefault(inputCol))));
     }

@@ -14,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.MarkupOptions;
 
-/**
- * A model on its way to the executors. As a broadcast variable it travels once to each of them, as the bytes of its file, and
- * is read there once, for all tasks; on this machine it need not be. Thread-safe.
- */
+/** The models of a job, broadcast as the bytes of their files and parsed once per executor. Thread-safe. */
 final class SharedModel implements Serializable {
     private static final long serialVersionUID = 1;
 
     private final byte[] bytes;
+    private final MarkupOptions.Choice pages;
     private transient @Nullable ParagraphClassifier classifier;
 
-    private SharedModel(byte[] bytes, Model model) {
+    private SharedModel(byte[] bytes, Model model, MarkupOptions.Choice pages) {
+        this.pages = pages;
         this.bytes = bytes;
-        this.classifier = ParagraphClassifier.of(model);
+        this.classifier = pages.applyTo(ParagraphClassifier.of(model));
     }
 
     /** Reads a model from the driver's disk or, failing that, from any path that Hadoop can open. */
@@ -43,24 +43,34 @@ final class SharedModel implements Serializable {
         }
     }
 
-    /** Sends a model out. */
+    /** Broadcasts a model that classifies web pages by their text. */
     static Broadcast<SharedModel> of(Model model, SparkSession spark) {
+        return of(model, MarkupOptions.Choice.TEXT_ONLY, spark);
+    }
+
+    /** Broadcasts another text model with the same settings for web pages. */
+    Broadcast<SharedModel> with(Model other, SparkSession spark) {
+        return of(other, pages, spark);
+    }
+
+    /** Broadcasts a model and the settings for web pages. */
+    static Broadcast<SharedModel> of(Model model, MarkupOptions.Choice pages, SparkSession spark) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             ModelFile.write(model, bytes);
             return org.apache.spark.api.java.JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(bytes.toByteArray(), model));
+                    .broadcast(new SharedModel(bytes.toByteArray(), model, pages));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The same classifier for all that ask on this machine. */
+    /** Returns the classifier that all tasks in this JVM share. */
     synchronized ParagraphClassifier classifier() {
         ParagraphClassifier read = classifier;
         if (read == null) {
             try {
-                read = ParagraphClassifier.of(ModelFile.read(new ByteArrayInputStream(bytes)));
+                read = pages.applyTo(ParagraphClassifier.of(ModelFile.read(new ByteArrayInputStream(bytes))));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

@@ -10,43 +10,47 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.io.ArticleIO;
-import org.parasift.text.Article;
+import org.parasift.cli.command.MarkupOptions;
 
 /**
- * Functions for SQL and for columns of a {@code Dataset}:
+ * Registers Spark SQL functions. Their argument is plain text, an HTML fragment or a complete HTML page.
  *
  * <pre>
- * parasift_judge(text)     what {@link ParagraphTransformer} gives: paragraphs, cleaned, removed, outcome, status, reason
- * parasift_classify(text)  an array with a row for each paragraph: index, start, end, label, probability, decision
- * parasift_clean(text)     the text without the paragraphs that are dropped
+ * parasift_judge(text)     the struct that {@link ParagraphTransformer} adds
+ * parasift_classify(text)  one row per paragraph: index, start, end, label, probability, decision
+ * parasift_clean(text)     the text without the dropped paragraphs
  * </pre>
  *
- * <p>Of null the last two give null, and a text that is too long ends the query; the first gives both a status.
+ * <p>The last two return null for null and fail the query for an oversized text; the first reports both in its status.
  */
 public final class SqlFunctions {
     private SqlFunctions() {}
 
-    /** Registers them with the built-in model. */
+    /** Registers the functions with the built-in text and markup models. */
     public static void register(SparkSession spark) {
-        register(spark, ParagraphClassifier.builtIn().model());
+        register(
+                spark,
+                SharedModel.of(ParagraphClassifier.builtIn().model(), MarkupOptions.Choice.builtIn(false), spark));
     }
 
-    /** Registers them with a model. */
+    /** Registers the functions with a model, which classifies web pages by their text. */
     public static void register(SparkSession spark, Model model) {
-        Broadcast<SharedModel> shared = SharedModel.of(model, spark);
+        register(spark, SharedModel.of(model, spark));
+    }
+
+    private static void register(SparkSession spark, Broadcast<SharedModel> shared) {
         UDF1<String, Row[]> classify =
-                text -> text == null ? null : judge(shared).paragraphs(article(text));
-        UDF1<String, String> clean = text -> text == null ? null : judge(shared).cleaned(article(text));
+                text -> text == null ? null : judge(shared).paragraphs(checked(text));
+        UDF1<String, String> clean = text -> text == null ? null : judge(shared).cleaned(checked(text));
         spark.udf().register("parasift_judge", judging(shared));
         spark.udf().register("parasift_classify", classify, ArticleJudge.PARAGRAPHS);
         spark.udf().register("parasift_clean", clean, DataTypes.StringType);
     }
 
-    /** Gives the columns of {@link ArticleJudge} for a text. */
+    /** Returns a function from a text to the columns of {@link ArticleJudge}. */
     static UserDefinedFunction judging(Broadcast<SharedModel> shared) {
         UDF1<String, Row> judge = text -> RowFactory.create(judge(shared).judge(text));
-        // Otherwise Spark may judge once for each field that is asked for.
+        // Otherwise Spark may classify once for each selected field.
         return functions.udf(judge, ArticleJudge.COLUMNS).asNondeterministic();
     }
 
@@ -54,11 +58,11 @@ public final class SqlFunctions {
         return new ArticleJudge(shared.value().classifier());
     }
 
-    private static Article article(String text) {
+    private static String checked(String text) {
         if (text.length() > ArticleJudge.LARGEST) {
             throw new IllegalArgumentException(
                     ArticleJudge.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
-        return ArticleIO.fromValue(text);
+        return text;
     }
 }

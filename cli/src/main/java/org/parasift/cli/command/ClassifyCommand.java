@@ -18,13 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes a verdict on every paragraph. */
-@Command(name = "classify", description = "Writes a verdict on every paragraph.", footer = """
+/** Writes a prediction for every paragraph. */
+@Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
 
-                As CSV, a line a paragraph: article, index, start, end, label, probability, decision, text. As JSONL, a line a
-                record: the fields that came in, and 'parasift' with id, status, paragraphs. start and end are offsets into
-                the text in UTF-16 chars, end exclusive; probability is that of the label. A record that cannot be read
-                gives a line with the decision ERROR, or the status error, and the reason; among labels the line ERROR.
+                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
 
                 Examples:
                   parasift classify article.txt
@@ -38,6 +35,9 @@ final class ClassifyCommand extends Verb {
 
     @Mixin
     private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
 
     @Option(
             names = "--to",
@@ -54,7 +54,7 @@ final class ClassifyCommand extends Verb {
 
     @Option(
             names = "--csv-safe",
-            description = "Put ' before values that a spreadsheet would run: those that begin with = + - @.")
+            description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
     private boolean csvSafe;
 
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
@@ -66,12 +66,13 @@ final class ClassifyCommand extends Verb {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL));
         input.emptyRows = to == PredictionFormat.JSONL;
+        MarkupOptions.Choice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
         rules = phrases.rules();
-        ParagraphClassifier classifier = ParagraphClassifier.of(read);
+        ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         Supplier<String> command = () -> "classify " + to + (csvSafe ? " safe " : " ") + input.text() + " "
-                + ModelOption.fingerprint(read) + rules.text();
+                + ModelOption.fingerprint(read) + pages.text() + rules.text();
         return output.run(console, List.of(), command, files -> write(classifier, files));
     }
 

@@ -22,16 +22,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Explains verdicts by the features that contribute most to them. */
-@Command(
-        name = "explain",
-        description = "Prints why a paragraph gets its verdict: probability, thresholds, decision, and the"
-                + " contributions that add up to the score.",
-        footer = """
+/** Explains predictions by their strongest feature contributions. */
+@Command(name = "explain", header = "Shows why a paragraph gets its prediction.", footer = """
 
-                First comes the paragraph, then its verdict and what is to be seen around it. Then the contributions, the
-                strongest first: positive ones speak for the label of the last line, negative ones against it. They add up
-                to the score. In brackets: the feature's name in the model.
+                For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets.
 
                 Examples:
                   parasift explain article.txt --paragraph 3
@@ -43,23 +37,26 @@ final class ExplainCommand extends Verb {
     @Mixin
     private final ModelOption model = new ModelOption();
 
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
+
     @Option(
             names = {"-p", "--paragraph"},
             paramLabel = "N",
-            description = "The paragraph, counted from 0 (default: all).")
+            description = "Zero-based index of the paragraph to explain (default: all).")
     private @Nullable Integer paragraph;
 
     @Option(
             names = "--reasons",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "How many contributions are printed one by one (default: 12).")
+            description = "Number of contributions to list (default: 12).")
     private int reasons = 12;
 
     @Mixin
     private final SingleOutputOption output = new SingleOutputOption();
 
-    /** What the scores of {@link Link#EITHER} take a paragraph for, in their order. */
+    /** What each score of {@link Link#EITHER} detects. */
     private static final List<String> TAKEN_FOR =
             List.of("part of the site", "prose of another story", "an article on another subject");
 
@@ -67,9 +64,10 @@ final class ExplainCommand extends Verb {
 
     @Override
     int run() throws IOException {
+        MarkupOptions.Choice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
-        ParagraphClassifier classifier = ParagraphClassifier.of(read);
+        ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         int[] code = {ExitCode.DONE};
         output.write(
                 console,
@@ -93,7 +91,7 @@ final class ExplainCommand extends Verb {
         }
         StringBuilder text = new StringBuilder();
         IntFunction<List<String>> around = context.of(document.article());
-        ParagraphClassifier own = classifier.forSite(document::site).withTitle(document::title);
+        ParagraphClassifier own = document.configure(classifier);
         List<Explanation> explanations = paragraph == null
                 ? own.explain(document.article())
                 : List.of(own.explain(document.article(), paragraph));
@@ -129,7 +127,7 @@ final class ExplainCommand extends Verb {
             double sum = rest.stream().mapToDouble(Reason::contribution).sum();
             text.append(Figures.line(Figures.signed(sum), Figures.count(rest.size(), "weaker contribution")));
         }
-        // A second score weighs what belongs to the site and what to other stories together.
+        // The second stage scores boilerplate and text from unrelated articles together.
         boolean both = why.output() == 0 && read.secondTrees().isPresent();
         boolean several = read.link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";

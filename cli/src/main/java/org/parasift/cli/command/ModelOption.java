@@ -18,15 +18,15 @@ import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Suggestion;
 import picocli.CommandLine.Option;
 
-/** Options that choose the model: the one named, else the built-in one. */
+/** Options that select the text model and its topic filter. */
 public final class ModelOption {
     /** Names the built-in model; a file of this name is {@code ./built-in}. */
-    private static final Path BUILT_IN = Path.of("built-in");
+    static final Path BUILT_IN = Path.of("built-in");
 
     @Option(
             names = {"-m", "--model"},
             paramLabel = "MODEL",
-            description = "The model, such as one that train wrote; - for standard input (default: built-in).")
+            description = "Model file, or - for standard input (default: built-in).")
     private @Nullable Path model;
 
     @Option(names = "--any-subject", description = "Keep articles on any topic and remove only their boilerplate.")
@@ -40,10 +40,10 @@ public final class ModelOption {
                     "Drop articles whose probability of geopolitics is below P; lower values keep more (default: the model's).")
     private @Nullable Double subjectThreshold;
 
-    /** The built-in model unless the user names another one. */
+    /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
 
-    /** The one named; the built-in one if that is null. */
+    /** Selects a model file, or the built-in model if it is null. */
     ModelOption(@Nullable Path model) {
         this.model = model;
     }
@@ -52,14 +52,14 @@ public final class ModelOption {
         return model == null || model.equals(BUILT_IN);
     }
 
-    /** What the model is called in output. */
+    /** Returns the model's name for messages. */
     String shown() {
         return isBuiltIn()
                 ? BUILT_IN.toString()
                 : OutputOptions.isDash(model) ? "standard input" : String.valueOf(model);
     }
 
-    /** Reads the model, for any subject if that is wanted. A person at a terminal who has named none is told which it is. */
+    /** Reads the model and applies the topic options. */
     public Model read(Console console) throws IOException {
         return read(console, ModelFile::read);
     }
@@ -83,7 +83,7 @@ public final class ModelOption {
         return anySubject ? read.anySubject() : read;
     }
 
-    /** Reads a model that can learn the words of a site. */
+    /** Reads a model that can be adapted to a site. */
     Model readNews(Console console) throws IOException {
         Model read = read(console);
         if (!Adaptation.isPossible(read)) {
@@ -124,14 +124,14 @@ public final class ModelOption {
         }
     }
 
-    /** A model as it stands in its file. */
+    /** Returns the bytes of a model's file. */
     static byte[] bytes(Model model) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ModelFile.write(model, bytes);
         return bytes.toByteArray();
     }
 
-    /** Tells models apart; one line. */
+    /** Returns a short string that identifies a model. */
     public static String fingerprint(Model model) {
         CRC32C sum = new CRC32C();
         String text = model.manifest() + " " + model.policy() + " " + model.calibration()

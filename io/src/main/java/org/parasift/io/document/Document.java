@@ -6,6 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.WebPage;
+import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
@@ -13,16 +16,20 @@ import org.parasift.train.io.Site;
 import org.parasift.train.io.TableRow;
 import org.parasift.train.io.Title;
 
-/** One record of input: an article, or the reason why there is none. */
+/** One input record: an article, or the reason why it could not be read. */
 public sealed interface Document {
-    /** Names the record in every output. */
+    /** {@return the record's name in every output} */
     String id();
 
     /**
-     * An article from a text, or the reason why it is none.
+     * Creates a record from a text.
      *
-     * @param whole whether the text is one paragraph, line breaks and all
-     * @param where the text stands, for the message
+     * @param id the record's name
+     * @param text the text
+     * @param whole whether the text is one paragraph, including its line breaks
+     * @param where the file and line, for the error message
+     * @param origin the source of the record
+     * @return an article, or a failure if the text is blank
      */
     static Document of(String id, String text, boolean whole, String where, Origin origin) {
         String trimmed = whole ? ParagraphSplitter.trim(text) : text;
@@ -30,12 +37,35 @@ public sealed interface Document {
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
         return article.paragraphs().isEmpty()
                 ? new Failed(id, where + ": no paragraph (expected a line that is not blank)")
-                : new Text(id, article, origin);
+                : new Text(id, article, origin.withPageIn(id, origin.value()));
     }
 
-    /** An article, and where it comes from. */
+    /**
+     * Creates a record from a web page.
+     *
+     * @param id the record's name
+     * @param html the markup
+     * @param whole whether the page's text is one paragraph
+     * @param where the file and address, for the error message
+     * @param origin the source of the record
+     * @return an article, or a failure if the page shows no text
+     */
+    static Document ofPage(String id, String html, boolean whole, String where, Origin origin) {
+        WebPage page = HtmlText.page(id, html);
+        return whole || page.article().paragraphs().isEmpty()
+                ? of(id, page.article().text(), whole, where, origin.withPage(page))
+                : new Text(id, page.article(), origin.withPage(page));
+    }
+
+    /**
+     * An article with its source.
+     *
+     * @param id the record's name
+     * @param article the text and its paragraphs
+     * @param origin the source of the record
+     */
     record Text(String id, Article article, Origin origin) implements Document {
-        /** The site that it is of, see {@link Site}; empty if nothing tells. */
+        /** {@return the article's site, or an empty string if it is unknown} */
         public String site() {
             return Site.of(members(), id, origin.folder());
         }
@@ -46,13 +76,24 @@ public sealed interface Document {
         }
 
         /**
-         * Cleans the article, using the record's site and title.
+         * Supplies the record's site, title and markup to a classifier.
+         *
+         * @param classifier the classifier
+         * @return a classifier for this article
+         */
+        public ParagraphClassifier configure(ParagraphClassifier classifier) {
+            ParagraphClassifier own = classifier.forSite(this::site).withTitle(this::title);
+            return origin.page().map(own::forPage).orElse(own);
+        }
+
+        /**
+         * Cleans the article, using the record's site, title and markup.
          *
          * @param cleaner the cleaner
          * @return the result
          */
         public CleanedArticle clean(ArticleCleaner cleaner) {
-            return cleaner.forSite(this::site).withTitle(this::title).clean(article);
+            return cleaner.with(this::configure).clean(article);
         }
 
         private Map<String, String> members() {
@@ -70,7 +111,7 @@ public sealed interface Document {
             return members;
         }
 
-        /** The same for labelled data, which is divided by the column {@code site} as it is written. */
+        /** {@return the <code>site</code> field as written, by which labelled data is split, or else the site} */
         public String labelledSite() {
             return origin.json()
                     .map(line -> line.tree().path("site").asText())
@@ -80,38 +121,53 @@ public sealed interface Document {
     }
 
     /**
-     * A record that cannot be processed.
+     * A record that could not be processed.
      *
-     * @param id names it as well as can be
-     * @param reason with the file's name and the line or byte
-     * @param source the bytes it consists of, in Base64, if they are one line of many; else empty
-     * @param rows the table rows it consists of, if they could be split
+     * @param id the best available name
+     * @param reason the cause, with the file name and the line or byte
+     * @param source the record's bytes in Base64 if it is one line of a file; otherwise empty
+     * @param rows the record's table rows, if they could be split
      */
     record Failed(String id, String reason, String source, List<TableRow> rows) implements Document {
+        /** Copies the rows. */
         public Failed {
             rows = List.copyOf(rows);
         }
 
+        /**
+         * Creates a failure without table rows.
+         *
+         * @param id the best available name
+         * @param reason the cause
+         * @param source the record's bytes in Base64, or an empty string
+         */
         public Failed(String id, String reason, String source) {
             this(id, reason, source, List.of());
         }
 
+        /**
+         * Creates a failure without its source.
+         *
+         * @param id the best available name
+         * @param reason the cause
+         */
         public Failed(String id, String reason) {
             this(id, reason, "");
         }
     }
 
     /**
-     * Where an article comes from.
+     * The source of an article.
      *
-     * @param file as the user named it, or as it was found in a folder
-     * @param folder where in the folder that the user named the file was found, with a slash behind each name
-     * @param format what the file is
-     * @param byteOrderMark whether the text begins with one; it is not part of the article
-     * @param encoding the character set that gives the file's bytes again, if it is not UTF-8; else empty
-     * @param json the line it stands in, if it is a line of JSON
-     * @param rows the table rows it consists of, in file order
+     * @param file the file name as given, or as found in a folder
+     * @param folder the file's subfolder within the given folder, with a slash after each name
+     * @param format the file's format
+     * @param byteOrderMark whether the file starts with one; it is not part of the article
+     * @param encoding the charset that reproduces the file's bytes; empty for UTF-8
+     * @param json the record's JSON object, if it is one
+     * @param rows the record's table rows, in file order
      * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
+     * @param page the markup and metadata, if the article is the text of a web page
      */
     record Origin(
             String file,
@@ -121,13 +177,24 @@ public sealed interface Document {
             String encoding,
             Optional<JsonObject> json,
             List<TableRow> rows,
-            List<Integer> paragraphs) {
+            List<Integer> paragraphs,
+            Optional<WebPage> page) {
+        /** Copies the lists. */
         public Origin {
             rows = List.copyOf(rows);
             paragraphs = List.copyOf(paragraphs);
         }
 
-        /** Creates the origin of an article that is not from a table. */
+        /**
+         * Creates the origin of an article that is not from a table or a web page.
+         *
+         * @param file the file name
+         * @param folder the file's subfolder
+         * @param format the file's format
+         * @param byteOrderMark whether the file starts with one
+         * @param encoding the charset; empty for UTF-8
+         * @param json the record's JSON object, if it is one
+         */
         public Origin(
                 String file,
                 String folder,
@@ -135,17 +202,52 @@ public sealed interface Document {
                 boolean byteOrderMark,
                 String encoding,
                 Optional<JsonObject> json) {
-            this(file, folder, format, byteOrderMark, encoding, json, List.of(), List.of());
+            this(file, folder, format, byteOrderMark, encoding, json, List.of(), List.of(), Optional.empty());
         }
 
-        /** Returns a copy with the given table rows. */
+        /**
+         * Sets the table rows.
+         *
+         * @param newRows the rows
+         * @param indices the paragraph index of each row
+         * @return a copy with these rows
+         */
         public Origin withRows(List<TableRow> newRows, List<Integer> indices) {
-            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices);
+            return new Origin(file, folder, format, byteOrderMark, encoding, json, newRows, indices, page);
         }
 
-        /** The same, found in a folder. */
+        /**
+         * Sets the subfolder.
+         *
+         * @param where the subfolder, with a slash after each name
+         * @return a copy with this subfolder
+         */
         public Origin in(String where) {
-            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs);
+            return new Origin(file, where, format, byteOrderMark, encoding, json, rows, paragraphs, page);
+        }
+
+        /**
+         * Attaches the markup of a field value that is a complete HTML document.
+         *
+         * @param id the record's name
+         * @param value the value of the record's text field
+         * @return a copy with the page, or this origin if the value is not a page
+         */
+        public Origin withPageIn(String id, String value) {
+            return HtmlText.isPage(value) ? withPage(HtmlText.page(id, value)) : this;
+        }
+
+        private Origin withPage(WebPage parsed) {
+            return new Origin(
+                    file, folder, format, byteOrderMark, encoding, json, rows, paragraphs, Optional.of(parsed));
+        }
+
+        /** Returns the record's text field before any markup was removed. */
+        private String value() {
+            int column = rows.size() == 1 ? rows.get(0).header().text() : -1;
+            return column >= 0
+                    ? rows.get(0).cell(column)
+                    : json.map(JsonObject::text).orElse("");
         }
     }
 }

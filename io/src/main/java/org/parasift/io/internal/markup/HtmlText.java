@@ -1,9 +1,12 @@
 package org.parasift.io.internal.markup;
 
+import java.util.BitSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
+import org.jsoup.nodes.Attributes;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -11,19 +14,18 @@ import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
 import org.jsoup.parser.Tag;
 import org.jsoup.select.NodeFilter;
+import org.parasift.classify.WebPage;
+import org.parasift.text.ParagraphSplitter;
 
 /**
- * The text of a page as a reader sees it: one line for each block, in their order, an empty line between blocks; the lines
- * of preformatted text stay. Scripts, styles, forms' choices and hidden parts are left out; navigation and other furniture
- * stay, for sorting them out is what the model is there for.
+ * Extracts the visible text of HTML: one line per block, with an empty line between blocks. Preformatted text keeps its
+ * lines. Navigation and other boilerplate stay, because removing them is the model's job.
  */
 public final class HtmlText {
-    private static final Set<String> NEVER_SHOWN = TextLines.names(
-            "script style noscript noframes head select datalist svg math canvas iframe object audio video rp");
+    /** Block-level elements that jsoup treats as inline. */
+    private static final Set<String> ALSO_BLOCKS = TextLines.names("br summary legend");
 
-    private static final Pattern HIDES =
-            Pattern.compile("(?i)(?<![\\w-])(display\\s*:\\s*none|visibility\\s*:\\s*hidden)");
-
+    private static final List<String> OTHER_NAMES = List.of("id", "role", "itemprop", "data-testid", "data-component");
     private static final Set<String> PREFORMATTED = TextLines.names("pre listing xmp plaintext textarea");
     private static final Pattern KEEPS_LINES = Pattern.compile("(?i)white-space\\s*:\\s*(pre|break-spaces)");
 
@@ -36,38 +38,78 @@ public final class HtmlText {
 
     private static final Pattern BLOCKS = Pattern.compile("(?i)</(p|div)\\s*>");
 
+    private static final Pattern DOCUMENT = Pattern.compile("(?i)<(!doctype\\s+html|(html|head|body)[\\s>])");
+
     private static final int HEAD = 4096;
 
     private HtmlText() {}
 
+    /** Returns the visible text of a page or fragment. */
     public static String of(String html) {
-        return of(html, false);
+        return read(parse(html), false).text.text();
     }
 
-    private static String of(String html, boolean looseLines) {
+    /** Returns the visible text of a page or fragment with its structure and metadata. */
+    public static WebPage page(String id, String html) {
+        Document page = parse(html);
+        DeclaredMetadata declared = new DeclaredMetadata();
+        page.filter((node, depth) -> {
+            if (node instanceof Element element) {
+                declared.visit(element);
+            }
+            return node.nameIs("svg") ? NodeFilter.FilterResult.SKIP_ENTIRELY : NodeFilter.FilterResult.CONTINUE;
+        });
+        Lines lines = read(page, false);
+        return lines.structure.build(
+                id, lines.text.text(), declared.metadata(), declared.titles(), declared.description(), declared.body());
+    }
+
+    private static Document parse(String html) {
         Parser parser = Parser.htmlParser();
         if (isXhtml(html.substring(0, Math.min(HEAD, html.length())).stripLeading())) {
             parser.tagSet().onNewTag(tag -> tag.set(Tag.SelfClose));
         }
-        Document page = Jsoup.parse(html, "", parser);
-        Lines lines = new Lines(looseLines);
+        return Jsoup.parse(html, "", parser);
+    }
+
+    private static Lines read(Document page, boolean looseLines) {
+        Visibility visibility = new Visibility();
+        Lines lines = new Lines(visibility, looseLines);
         page.filter(lines);
-        return lines.text.text();
+        if (visibility.reveal()) {
+            lines = new Lines(visibility, looseLines);
+            page.filter(lines);
+        }
+        return lines;
     }
 
     /**
-     * The text of a value in a table or in JSON if it is HTML, else the value. In HTML without paragraphs of its own, as
-     * editors of web sites store it, line ends separate them.
+     * Returns the text of a table cell or JSON field if it is HTML, and otherwise the value itself. Line breaks separate
+     * paragraphs in HTML that has no paragraph tags, as content management systems store it.
      */
     public static String ofValue(String value) {
+        if (isPage(value)) {
+            return of(value);
+        }
         if (!hasTag(value)) {
             return value;
         }
-        return of(
-                BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>", true);
+        String html = BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>";
+        return read(parse(html), true).text.text();
     }
 
-    /** The pattern is tried where a tag can begin only: a search would try it at every char. */
+    /** Returns whether a value is a complete HTML document rather than text or a fragment. */
+    public static boolean isPage(String value) {
+        int tag = value.indexOf('<');
+        return tag >= 0
+                && tag < HEAD
+                && ParagraphSplitter.trim(value.substring(0, tag)).isEmpty()
+                && DOCUMENT.matcher(value)
+                        .region(tag, Math.min(HEAD, value.length()))
+                        .find();
+    }
+
+    /** Tries the pattern only where a tag can start; a search would try it at every character. */
     private static boolean hasTag(String value) {
         int at = value.indexOf('<');
         if (at < 0) {
@@ -80,7 +122,7 @@ public final class HtmlText {
         return at >= 0;
     }
 
-    /** Whether every element may be closed in its own tag, as in XML and unlike HTML. */
+    /** Returns whether any element may be self-closing, as in XML. */
     private static boolean isXhtml(String head) {
         int root = head.indexOf("<html");
         int end = head.indexOf('>', Math.max(0, root));
@@ -91,12 +133,17 @@ public final class HtmlText {
 
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
-        private int preformatted;
-
+        final WebPage.Builder structure = new WebPage.Builder();
+        private final Visibility visibility;
         /** Whether line breaks in text outside all elements end paragraphs, as in plain text with an embedded post. */
         private final boolean looseLines;
+        /** Whether the open element at each depth is a block. */
+        private final BitSet blocks = new BitSet();
+        /** The depth of the outermost open element that keeps line breaks, or -1. */
+        private int preformatted = -1;
 
-        Lines(boolean looseLines) {
+        Lines(Visibility visibility, boolean looseLines) {
+            this.visibility = visibility;
             this.looseLines = looseLines;
         }
 
@@ -105,16 +152,29 @@ public final class HtmlText {
             if (node instanceof TextNode words) {
                 add(words.getWholeText(), looseLines && words.parentNameIs("body"));
             } else if (node instanceof Element element) {
-                if (isHidden(element)) {
+                String tag = element.normalName();
+                String style = element.attributesSize() == 0
+                        ? ""
+                        : element.attributes().get("style");
+                if (visibility.skips(element, style)) {
+                    if (tag.equals("iframe") || tag.equals("video") || tag.equals("select")) {
+                        structure.open(tag, "", false);
+                        structure.close();
+                    }
                     return FilterResult.SKIP_ENTIRELY;
                 }
-                preformatted += keepsLines(element) ? 1 : 0;
-                if (breaks(element)) {
-                    text.endBlock();
+                if (preformatted < 0 && (PREFORMATTED.contains(tag) || has(style, KEEPS_LINES))) {
+                    preformatted = depth;
+                }
+                boolean block = element.isBlock() || ALSO_BLOCKS.contains(tag) || has(style, BLOCK);
+                blocks.set(depth, block);
+                if (block) {
+                    endBlock();
                 } else {
                     text.begin(element);
-                    text.add(element.normalName().equals("q") ? "\u201C" : "");
+                    text.add(tag.equals("q") ? "\u201C" : "");
                 }
+                structure.open(tag, names(element), block);
             }
             return FilterResult.CONTINUE;
         }
@@ -122,56 +182,61 @@ public final class HtmlText {
         @Override
         public FilterResult tail(Node node, int depth) {
             if (node instanceof Element element) {
-                if (breaks(element)) {
-                    text.endBlock();
+                if (blocks.get(depth)) {
+                    endBlock();
                 } else {
-                    text.add(element.normalName().equals("q") ? "\u201D" : "");
+                    text.add(element.nameIs("q") ? "\u201D" : "");
                     text.end(element);
                 }
-                preformatted -= keepsLines(element) ? 1 : 0;
+                structure.close();
+                preformatted = preformatted == depth ? -1 : preformatted;
             }
             return FilterResult.CONTINUE;
         }
 
+        /** The classes of the body describe the whole page, so they say nothing about a block. */
+        private static String names(Element element) {
+            if (element.attributesSize() == 0 || element.nameIs("body") || element.nameIs("html")) {
+                return "";
+            }
+            Attributes attributes = element.attributes();
+            String names = attributes.get("class");
+            for (int i = 0; i < OTHER_NAMES.size() && attributes.size() > (names.isEmpty() ? 0 : 1); i++) {
+                String value = attributes.get(OTHER_NAMES.get(i));
+                names = value.isEmpty() ? names : names + '\t' + value;
+            }
+            return names;
+        }
+
         private void add(String words, boolean keepLines) {
-            if (preformatted == 0 && !keepLines) {
-                text.add(words);
+            if (preformatted < 0 && !keepLines) {
+                addRun(words);
                 return;
             }
             String[] lines = words.split("\\r\\n?|\\n", -1);
             for (int i = 0; i < lines.length; i++) {
-                text.add(lines[i]);
+                addRun(lines[i]);
                 if (i < lines.length - 1) {
                     text.endLine();
+                    structure.endLine(text.length());
                 }
             }
         }
-    }
 
-    private static boolean isHidden(Element element) {
-        String name = element.normalName();
-        return NEVER_SHOWN.contains(name)
-                || (name.equals("template") && !element.hasAttr("shadowrootmode"))
-                || (name.equals("dialog") && !element.hasAttr("open"))
-                // Browsers reveal collapsed sections on search, and React moves streamed content into place.
-                || (element.hasAttr("hidden")
-                        && !element.attr("hidden").equalsIgnoreCase("until-found")
-                        && !element.id().matches("S:\\w+"))
-                || element.hasAttr("popover")
-                || (element.hasAttr("style")
-                        && HIDES.matcher(element.attr("style")).find());
-    }
+        private void addRun(String words) {
+            int length = TextLines.trimmedLength(words);
+            text.add(length == 0 && !words.isEmpty() ? " " : words);
+            structure.text(length);
+            visibility.saw(length);
+        }
 
-    private static boolean breaks(Element element) {
-        return element.isBlock()
-                || element.normalName().equals("br")
-                || (element.hasAttr("style")
-                        && BLOCK.matcher(element.attr("style")).find());
-    }
+        private void endBlock() {
+            text.endBlock();
+            structure.endLine(text.length());
+        }
 
-    private static boolean keepsLines(Element element) {
-        return PREFORMATTED.contains(element.normalName())
-                || (element.hasAttr("style")
-                        && KEEPS_LINES.matcher(element.attr("style")).find());
+        private static boolean has(String style, Pattern declaration) {
+            return !style.isEmpty() && declaration.matcher(style).find();
+        }
     }
 }

@@ -6,8 +6,8 @@ import java.util.Set;
 import org.jsoup.nodes.Element;
 
 /**
- * Puts the text of a page's or an XML file's elements together, as a reader sees it: white space counts as one blank, an
- * empty line stands between blocks, and words of inline elements that stand side by side do not run together.
+ * Joins the text of HTML or XML elements into lines. Whitespace collapses to one space, blocks are separated by an empty
+ * line, and the words of adjacent inline elements do not run together.
  *
  * <pre>
  * {@code <a>Share</a><a>Tweet</a>          }Share Tweet
@@ -16,7 +16,7 @@ import org.jsoup.nodes.Element;
  * </pre>
  */
 final class TextLines {
-    /** Elements that change how letters look and stand within words. */
+    /** Elements that only style letters and can occur within a word. */
     private static final Set<String> FORMATTING =
             names("b i em strong u s strike del ins sub sup small big font mark tt code kbd samp var abbr acronym dfn"
                     + " cite q bdi bdo wbr nobr ruby rb rt hi emph seg c g");
@@ -32,14 +32,14 @@ final class TextLines {
     private int piece;
     private boolean gap;
 
-    /** A set of elements' names, which the list separates by blanks. */
+    /** Returns the element names in a space-separated list. */
     static Set<String> names(String list) {
         return Set.of(list.split(" ", -1));
     }
 
-    /** Text with its white space. */
+    /** Adds text, including its whitespace. */
     void add(String words) {
-        if (words.isEmpty()) {
+        if (words.isEmpty() || (line.length() == 0 && words.equals(" "))) {
             return;
         }
         if (line.length() > 0 && runsTogether(line.charAt(line.length() - 1), words.charAt(0))) {
@@ -54,7 +54,7 @@ final class TextLines {
         unitEnded = false;
     }
 
-    /** Whether two words stand side by side that no reader takes for one. */
+    /** Returns whether two adjacent words would wrongly merge into one. */
     private boolean runsTogether(char before, char after) {
         if (!Character.isLetterOrDigit(before) || !Character.isLetterOrDigit(after)) {
             return false;
@@ -72,12 +72,12 @@ final class TextLines {
         return FORMATTING.contains(element.normalName());
     }
 
-    /** An inline element begins. */
+    /** Starts an inline element. */
     void begin(Element inline) {
         begun.push(inline);
     }
 
-    /** An inline element ends; one without text has never been there. */
+    /** Ends an inline element; one without text has no effect. */
     void end(Element inline) {
         if (begun.isEmpty()) {
             ended = true;
@@ -87,25 +87,15 @@ final class TextLines {
         }
     }
 
-    /** A block begins or ends. */
+    /** Marks the start or end of a block. */
     void endBlock() {
         endLine();
         gap = true;
     }
 
-    /** A line ends within preformatted text, where an empty line is one. */
+    /** Ends a line of preformatted text, in which empty lines are kept. */
     void endLine() {
-        StringBuilder words = new StringBuilder(line.length());
-        for (int i = 0; i < line.length(); i++) {
-            char c = line.charAt(i);
-            boolean space = c == ' ' || c == '\n' || c == '\t' || c == '\r' || c == '\f' || c == 0;
-            if (!space) {
-                words.append(c);
-            } else if (words.length() > 0 && words.charAt(words.length() - 1) != ' ') {
-                words.append(' ');
-            }
-        }
-        String shown = words.toString().strip();
+        String shown = line.length() == 0 ? "" : collapsed();
         if (!shown.isEmpty()) {
             text.append(gap && text.length() > 0 ? "\n" : "").append(shown).append('\n');
         }
@@ -117,7 +107,44 @@ final class TextLines {
         unitEnded = false;
     }
 
-    /** All lines, each with its end. */
+    /** Returns the current line with each run of whitespace replaced by one space. */
+    private String collapsed() {
+        char[] chars = new char[line.length()];
+        line.getChars(0, chars.length, chars, 0);
+        int length = 0;
+        for (char c : chars) {
+            if (!isSpace(c)) {
+                chars[length++] = c;
+            } else if (length > 0 && chars[length - 1] != ' ') {
+                chars[length++] = ' ';
+            }
+        }
+        return new String(chars, 0, length).strip();
+    }
+
+    private static boolean isSpace(char c) {
+        return c <= ' ' && (c == ' ' || c == '\n' || c == '\t' || c == '\r' || c == '\f' || c == 0);
+    }
+
+    /** Returns the length of a text without the HTML whitespace at its ends. */
+    static int trimmedLength(String words) {
+        int start = 0;
+        int end = words.length();
+        while (start < end && isSpace(words.charAt(start))) {
+            start++;
+        }
+        while (start < end && isSpace(words.charAt(end - 1))) {
+            end--;
+        }
+        return end - start;
+    }
+
+    /** Returns the length of the completed lines. */
+    int length() {
+        return text.length();
+    }
+
+    /** Returns all lines, each with a line feed. */
     String text() {
         endBlock();
         return text.toString();

@@ -16,23 +16,22 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.io.Charsets;
 import org.parasift.train.io.Notices;
 
 /**
- * The pages of a WARC or ARC file and the texts of a WET file, named by their addresses. Requests, metadata, and answers that
- * are no page are passed over. A page that cannot be read is a failure in its place.
+ * Reads the pages of a WARC or ARC file and the texts of a WET file, named by their URLs. Requests, metadata and responses
+ * that are not pages are skipped. A page that cannot be read becomes a failed record.
  */
 final class WarcDocuments extends DocumentReader {
     private static final Pattern CHARSET = Pattern.compile("(?i)\\bcharset\\s*=\\s*[\"']?\\s*([^\\s\"';,]+)");
 
     private final WarcRecords records;
 
-    /** Pages in several records that lack their last one, by the identifier of the first. */
+    /** Segmented pages whose last record has not been read, by the id of their first record. */
     private final Map<String, Segments> open = new LinkedHashMap<>();
 
-    /** Bytes that these take. */
+    /** The total size of the open pages, in bytes. */
     private long held;
 
     private static final class Segments {
@@ -90,7 +89,7 @@ final class WarcDocuments extends DocumentReader {
         }
     }
 
-    /** Gives up the page that has waited longest for its last segment. */
+    /** Reports the oldest open page as incomplete. */
     private Document unfinished() {
         Iterator<Segments> eldest = open.values().iterator();
         Segments page = eldest.next();
@@ -165,7 +164,7 @@ final class WarcDocuments extends DocumentReader {
         return page && mayBeText(type) ? document(id, answer.content(options, truncated), type) : Optional.empty();
     }
 
-    /** Whether a type is that of a page or a text, or says nothing. */
+    /** Returns whether a media type is textual or unspecified. */
     private static boolean mayBeText(String type) {
         String base = base(type);
         return base.startsWith("text/")
@@ -175,7 +174,7 @@ final class WarcDocuments extends DocumentReader {
                 || base.indexOf('/') < 0;
     }
 
-    /** A type without its parameters. */
+    /** Returns a media type without its parameters. */
     private static String base(String type) {
         return type.replaceFirst("[;,].*", "").strip().toLowerCase(Locale.ROOT);
     }
@@ -191,13 +190,11 @@ final class WarcDocuments extends DocumentReader {
         Matcher label = CHARSET.matcher(type);
         Optional<Charset> charset = label.find() ? Charsets.ofLabel(label.group(1)) : Optional.empty();
         String where = InputFiles.shown(name) + ": " + id;
-        String text;
-        if (page || charset.isPresent()) {
-            String source = markup(content, charset);
-            text = page ? HtmlText.of(source) : source;
-        } else {
-            text = decode(content, where);
+        if (page) {
+            return Optional.of(
+                    Document.ofPage(id, markup(content, charset), options.whole(), where, origin(Format.WARC)));
         }
+        String text = charset.isPresent() ? markup(content, charset) : decode(content, where);
         return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
     }
 }

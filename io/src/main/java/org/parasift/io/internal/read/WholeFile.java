@@ -15,14 +15,13 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
-import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
-/** A file that is read as a whole: plain text, a page, or XML, which may hold several articles. */
+/** Reads a file at once: plain text, a web page, or XML, which may contain several articles. */
 final class WholeFile extends DocumentReader {
     private static final int SHARED_COLUMNS = 100;
 
@@ -49,13 +48,17 @@ final class WholeFile extends DocumentReader {
     private void read(byte[] bytes) {
         String id = InputFiles.id(name);
         switch (format) {
-            case HTML -> add(id, HtmlText.of(markup(bytes, options.encoding())));
+            case HTML -> addPage(id, markup(bytes, options.encoding()));
             case MHTML -> {
                 MimeMessage message = MimeMessage.parse(bytes, options.encoding())
                         .orElseThrow(() -> new MalformedDataException(0, "a message without text", "a page"));
                 replaced += message.source().replaced();
                 String text = message.source().text();
-                add(id, message.isPage() ? HtmlText.of(text) : text);
+                if (message.isPage()) {
+                    addPage(id, text);
+                } else {
+                    add(id, text, origin(format));
+                }
             }
             case XML -> {
                 List<XmlText.Article> articles = XmlText.of(markup(bytes, options.encoding()));
@@ -98,7 +101,7 @@ final class WholeFile extends DocumentReader {
         }
     }
 
-    /** The character set that gives the bytes of a plain text again, which is not UTF-8; empty if none does. */
+    /** Returns the charset other than UTF-8 that reproduces the bytes of a plain text, or an empty string. */
     private String encoding(byte[] bytes, String text) {
         return Stream.concat(
                         options.encoding().stream(),
@@ -110,8 +113,8 @@ final class WholeFile extends DocumentReader {
                 .orElse("");
     }
 
-    private void add(String id, String text) {
-        add(id, text, origin(format));
+    private void addPage(String id, String html) {
+        documents.add(Document.ofPage(id, html, options.whole(), InputFiles.shown(name), origin(format)));
     }
 
     private void add(String id, String text, Document.Origin origin) {

@@ -12,21 +12,20 @@ import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
 
-/**
- * Writes records as lines of JSON: the fields that came in as they came in, and one field {@code parasift} with what we add,
- * so that no name of ours meets one of theirs.
- */
+/** Formats records as JSONL. Input fields are unchanged, and all results go into the field {@code parasift}. */
 public final class JsonRecords {
     private static final String OURS = EarlierResult.MEMBER;
 
     private JsonRecords() {}
 
-    /** What we say of a processed record, to be completed by the verb. */
+    /** Starts the result for a record, with the metadata that a web page declares. */
     public static JsonWriter ok(Document.Text document) {
-        return new JsonWriter().put("id", document.id()).put("status", "ok");
+        JsonWriter ours = new JsonWriter().put("id", document.id()).put("status", "ok");
+        document.origin().page().ifPresent(page -> page.metadata().fields().forEach(ours::put));
+        return ours;
     }
 
-    /** Adds what becomes of the article as a whole, unless it is as usual. */
+    /** Adds the article's outcome unless it is the usual one. */
     public static JsonWriter withOutcome(JsonWriter ours, Outcome outcome) {
         return outcome == Outcome.USUAL ? ours : ours.put("outcome", outcome.field());
     }
@@ -43,7 +42,7 @@ public final class JsonRecords {
         return ours;
     }
 
-    /** A processed record, with another text if one is given. */
+    /** Formats a processed record, replacing its text if one is given. */
     public static String done(Document.Text document, Optional<String> text, JsonWriter ours) {
         Optional<JsonObject> json = document.origin().json();
         if (json.isPresent()) {
@@ -99,7 +98,7 @@ public final class JsonRecords {
                 .collect(Collectors.joining(", ", "{", "}"));
     }
 
-    /** A record that could not be processed. */
+    /** Formats a record that could not be processed. */
     public static String failed(String id, String reason) {
         JsonWriter ours = new JsonWriter().put("id", id).put("status", "error").put("reason", reason);
         return new JsonWriter().put("id", id).putJson(OURS, ours.toString()) + "\n";

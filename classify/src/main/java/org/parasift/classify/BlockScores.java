@@ -1,0 +1,117 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.parasift.classify.internal.markup.StoryParts.Part;
+import org.parasift.classify.internal.tree.TreeNodes;
+
+/** The log-odds of spam for each block of a page: the markup model's score, adjusted by the rules for story parts. */
+final class BlockScores {
+    /** The least margin of a block that a rule decides: a probability of 0.95. */
+    private static final double RULE = 3;
+
+    /** The score of a rescued block, which is kept for review under the default thresholds. */
+    private static final double DOUBT = -0.25;
+
+    /** A page is rescued if the model keeps no block of this length but the headline. */
+    private static final int SENTENCE = 60;
+
+    /** First-stage contributions are not rescaled by more than this, as where they nearly cancel. */
+    private static final double MOST_SCALE = 4;
+
+    private final MarkupModel model;
+    private final MarkupRows rows;
+    private final double[] learned;
+    private final Part[] parts;
+    private final boolean[] rescued;
+
+    BlockScores(MarkupModel model, WebPage page) {
+        this.model = model;
+        this.rows = MarkupRows.of(page).secondStage(model.first());
+        this.learned = rows.score(model.second());
+        this.rescued = new boolean[learned.length];
+        boolean[] story = new boolean[learned.length];
+        for (int i = 0; i < story.length; i++) {
+            story[i] = learned[i] < 0;
+        }
+        this.parts = rows.parts(rescue(story));
+    }
+
+    /** Keeps the most likely prose of a page that would otherwise lose all of it. */
+    private boolean[] rescue(boolean[] story) {
+        double best = Double.POSITIVE_INFINITY;
+        for (int i = 0; i < story.length; i++) {
+            best = rows.features().isRunningText(i, SENTENCE) ? Math.min(best, learned[i]) : best;
+        }
+        for (int i = 0; i < story.length && best >= 0; i++) {
+            rescued[i] = rows.features().isRunningText(i, SENTENCE) && learned[i] <= best + 1;
+            story[i] |= rescued[i];
+        }
+        return story;
+    }
+
+    /** Returns the final score of a block. */
+    double score(int block, boolean bodyOnly) {
+        if (isLeftOut(block, bodyOnly)) {
+            return Math.max(learned[block], RULE);
+        }
+        return parts[block].isStory() ? Math.min(learned[block], -RULE) : rescued[block] ? DOUBT : learned[block];
+    }
+
+    boolean isLeftOut(int block, boolean bodyOnly) {
+        return bodyOnly && !parts[block].isBody();
+    }
+
+    /** Returns whether the markup says nothing about a block, as in text that was merely wrapped in paragraph tags. */
+    boolean isUnmarked(int block) {
+        return parts[block] == Part.NONE && rows.features().isUnmarked(block);
+    }
+
+    /** Returns contributions that add up to the score. */
+    List<Reason> reasons(int block, boolean bodyOnly) {
+        float[] row = rows.row(block);
+        double[] contributions = new double[row.length];
+        double bias = model.second().nodes().contributions(row, 0, contributions);
+        List<Reason> reasons = new ArrayList<>();
+        reasons.add(new Reason("bias", 1, bias + spread(row, contributions)));
+        for (int c = 0; c < row.length; c++) {
+            if (contributions[c] != 0) {
+                reasons.add(new Reason(model.second().columns().get(c), row[c], contributions[c]));
+            }
+        }
+        double adjustment = score(block, bodyOnly) - learned[block];
+        if (adjustment != 0) {
+            String rule = isLeftOut(block, bodyOnly)
+                    ? "body-only"
+                    : parts[block].isStory() ? parts[block].name().toLowerCase(Locale.ROOT) : "only-prose";
+            reasons.add(new Reason("part:" + rule, 1, adjustment));
+        }
+        return reasons;
+    }
+
+    /** Moves the contribution of the block's first-stage score to the features behind it, and returns the remainder. */
+    private double spread(float[] row, double[] contributions) {
+        double[] first = new double[row.length];
+        model.first().nodes().contributions(row, 0, first);
+        // The second stage's own columns start with the first-stage score, absolute and relative.
+        int own = model.first().columns().size();
+        double left = contributions[own] + contributions[own + 1];
+        double sum = 0;
+        for (double contribution : first) {
+            sum += contribution;
+        }
+        double scale = left / sum;
+        if (!(scale > 0 && scale < MOST_SCALE)) {
+            return 0;
+        }
+        contributions[own] = 0;
+        contributions[own + 1] = 0;
+        for (int c = 0; c < own; c++) {
+            double part = TreeNodes.rounded(first[c] * scale);
+            contributions[c] += part;
+            left -= part;
+        }
+        return left;
+    }
+}

@@ -1,0 +1,110 @@
+package org.parasift.classify;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells the story of a web page from its boilerplate by markup and layout, in any language. Two stages of boosted trees
+ * give each block the log-odds of spam. Immutable and thread-safe.
+ *
+ * @see ParagraphClassifier#withMarkup
+ */
+public final class MarkupModel {
+    private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "MANI");
+    private static final int FORMAT_VERSION = 3;
+
+    private static @Nullable MarkupModel builtIn;
+
+    private final Trees first;
+    private final Trees second;
+    private final SortedMap<String, String> manifest;
+
+    private MarkupModel(Trees first, Trees second, Map<String, String> manifest) {
+        this.first = first;
+        this.second = second;
+        this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
+    }
+
+    /** {@return the model in this jar, which is read on the first call} */
+    public static synchronized MarkupModel builtIn() {
+        if (builtIn == null) {
+            builtIn = BuiltIn.read("markup.psm", MarkupModel::read);
+        }
+        return builtIn;
+    }
+
+    /**
+     * Creates a model from trained trees.
+     *
+     * @param first trees over the columns of {@link MarkupRows#of}
+     * @param second trees over the columns of {@link MarkupRows#secondStage}
+     * @param manifest a description of the training data and settings
+     * @return the model
+     * @throws IllegalArgumentException if the trees have other columns or more than one output
+     */
+    public static MarkupModel of(Trees first, Trees second, Map<String, String> manifest) {
+        MarkupRows empty = MarkupRows.of(new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", ""));
+        if (first.outputs() != 1
+                || second.outputs() != 1
+                || !first.columns().equals(empty.columns())
+                || !second.columns().equals(empty.secondStage(first).columns())) {
+            throw new IllegalArgumentException(
+                    "the trees do not fit this version's markup features (retrain the model)");
+        }
+        return new MarkupModel(first, second, manifest);
+    }
+
+    /**
+     * Reads a model.
+     *
+     * @param in the bytes that {@link #write} wrote; read to the end and not closed
+     * @return the model
+     * @throws IOException if reading fails
+     * @throws ModelFormatException if the bytes are not a markup model that this version can use
+     */
+    public static MarkupModel read(InputStream in) throws IOException {
+        Map<String, ModelReader> sections = ModelSections.sections(ModelFile.open(in.readAllBytes()), SECTIONS);
+        try {
+            return of(
+                    new Trees(ModelSections.all(sections, "MRK1", TreeSection::read)),
+                    new Trees(ModelSections.all(sections, "MRK2", TreeSection::read)),
+                    ModelSections.all(sections, "MANI", ModelSections::readManifest));
+        } catch (IllegalArgumentException e) {
+            throw new ModelFormatException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /**
+     * Writes this model in the {@code .psm} format.
+     *
+     * @param out receives the bytes; not closed
+     * @throws IOException if writing fails
+     */
+    public void write(OutputStream out) throws IOException {
+        out.write(ModelFile.container(FORMAT_VERSION, file -> {
+            ModelSections.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
+            ModelSections.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
+            ModelSections.section("MANI", file, to -> ModelSections.writeManifest(manifest, to));
+        }));
+    }
+
+    /** {@return a description of the training data and settings} */
+    public SortedMap<String, String> manifest() {
+        return manifest;
+    }
+
+    Trees first() {
+        return first;
+    }
+
+    Trees second() {
+        return second;
+    }
+}

@@ -1,0 +1,122 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * The predictions for one web page. The markup model scores the blocks, and the topic filter then applies to the text that
+ * remains. Where an English page has no informative markup, the text model decides. Immutable and thread-safe.
+ */
+final class PagePredictions {
+    private static final List<String> LABELS = List.of("on-topic", "spam");
+
+    /** Below this many characters the language check cannot overrule the language that the page declares. */
+    private static final int SHORT = 400;
+
+    private final ParagraphClassifier text;
+    private final Article article;
+    private final BlockScores scores;
+    private final boolean bodyOnly;
+    private final DecisionPolicy policy;
+    /** The text model's predictions; empty unless some block needs one. */
+    private final List<Verdict> byText;
+
+    private final ArticleTopic topic;
+
+    /**
+     * The topic filter's result for the kept text.
+     *
+     * @param topic empty if the model has no topic model
+     * @param uncertain whether kept blocks are marked for review
+     * @param reasons contributions to the log-odds of spam by topic; empty if the filter does not apply
+     */
+    record ArticleTopic(boolean english, Optional<Topic> topic, boolean uncertain, List<Reason> reasons) {
+        double score() {
+            double score = reasons.isEmpty() ? Double.NEGATIVE_INFINITY : 0;
+            for (Reason reason : reasons) {
+                score += reason.contribution();
+            }
+            return score;
+        }
+    }
+
+    /** Classifies a page; {@code text} must be a classifier that ignores markup. */
+    PagePredictions(ParagraphClassifier text, MarkupModel markup, WebPage page, boolean bodyOnly) {
+        this.text = text;
+        this.article = page.article();
+        this.scores = new BlockScores(markup, page);
+        this.bodyOnly = bodyOnly;
+        this.policy = text.model().policy();
+        boolean unmarked = article.paragraphs().stream().anyMatch(block -> scores.isUnmarked(block.index()));
+        Article story = unmarked ? article : story();
+        String language = page.metadata().language().toLowerCase(Locale.ROOT);
+        boolean foreign = story.text().length() < SHORT && !language.isEmpty() && !language.startsWith("en");
+        this.topic = text.articleTopic(story, foreign);
+        this.byText =
+                unmarked && topic.english && text.model().labels().equals(LABELS) ? text.classify(article) : List.of();
+    }
+
+    /** Returns the kept blocks, or the whole page if there are none. */
+    private Article story() {
+        List<String> kept = new ArrayList<>();
+        for (int i = 0; i < article.paragraphs().size(); i++) {
+            if (policy.decide(Link.logistic(scores.score(i, false))) != Decision.DROP) {
+                kept.add(article.text(i));
+            }
+        }
+        return kept.isEmpty() ? article : Article.of(article.id(), kept);
+    }
+
+    Optional<Topic> topic() {
+        return topic.topic;
+    }
+
+    /** Returns whether the text model decides a block. */
+    boolean isByText(int block) {
+        return !byText.isEmpty() && scores.isUnmarked(block);
+    }
+
+    Verdict verdict(Paragraph paragraph) {
+        int block = paragraph.index();
+        if (isByText(block)) {
+            return byText.get(block);
+        }
+        double own = scores.score(block, bodyOnly);
+        double spam = Link.logistic(Math.max(own, topic.score()));
+        Decision decision = policy.decide(spam);
+        Basis basis = decision == policy.decide(Link.logistic(own)) ? Basis.PARAGRAPH : Basis.SUBJECT;
+        if (decision == Decision.KEEP && topic.uncertain) {
+            decision = Decision.REVIEW;
+            basis = Basis.SUBJECT;
+        }
+        return new Verdict(
+                paragraph,
+                LABELS.get(spam > 0.5 ? 1 : 0),
+                Math.max(spam, 1 - spam),
+                decision,
+                new Probabilities(LABELS, new double[] {1 - spam, spam}),
+                basis);
+    }
+
+    Explanation explanation(Paragraph paragraph) {
+        int block = paragraph.index();
+        if (isByText(block)) {
+            return text.explainAgain(article, paragraph);
+        }
+        double own = scores.score(block, bodyOnly);
+        return topic.score() > own
+                ? new Explanation(verdict(paragraph), LABELS.get(1), Model.SUBJECT, topic.score(), topic.reasons)
+                : new Explanation(verdict(paragraph), LABELS.get(1), 0, own, scores.reasons(block, bodyOnly));
+    }
+
+    String removalReason(Verdict verdict) {
+        int block = verdict.paragraph().index();
+        return isByText(block)
+                ? text.removalReason(article, verdict)
+                : RemovalReasons.ofBlock(scores.reasons(block, bodyOnly));
+    }
+}

@@ -1,0 +1,217 @@
+package org.parasift.classify.internal.markup;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds the headline, standfirst and captions. Public ground truth usually omits them, so they cannot be learned; these
+ * rules place them relative to the body that the model found.
+ */
+public final class StoryParts {
+    /** What a block is, apart from the model's score. */
+    public enum Part {
+        /** The model decides. */
+        NONE,
+        HEADLINE,
+        STANDFIRST,
+        CAPTION,
+        /** A caption of something other than the story, or a bare credit. */
+        OTHER_CAPTION,
+        /** A cell of a data table within the story. */
+        TABLE;
+
+        /** Returns whether the block is kept whatever its score. */
+        public boolean isStory() {
+            return this != NONE && this != OTHER_CAPTION;
+        }
+
+        /** Returns whether the block can be in the body. */
+        public boolean isBody() {
+            return this == NONE || this == TABLE;
+        }
+    }
+
+    private static final int H1 = BlockLayout.mark("tag:h1");
+    private static final int TABLE = BlockLayout.mark("tag:table");
+    private static final int FIGCAPTION = BlockLayout.mark("tag:figcaption");
+    private static final int CAPTION = BlockLayout.mark("class:caption");
+    private static final int CREDIT = BlockLayout.mark("class:credit");
+    private static final int TITLE = BlockLayout.mark("class:title");
+    private static final int STANDFIRST = BlockLayout.mark("class:standfirst");
+    private static final long CREDIT_CUE = BlockText.cue("credit");
+    private static final int[] ELSEWHERE = Stream.of(
+                    "tag:aside",
+                    "tag:nav",
+                    "tag:footer",
+                    "class:related",
+                    "class:teaser",
+                    "class:promo",
+                    "class:subscribe",
+                    "class:comment",
+                    "class:author",
+                    "class:share",
+                    "class:dialog")
+            .mapToInt(BlockLayout::mark)
+            .toArray();
+
+    /** How many blocks after the headline a standfirst can be. */
+    private static final int NEAR = 12;
+
+    private static final int SHORTEST_CAPTION = 25;
+    private static final int SHORTEST_STANDFIRST = 40;
+    private static final int LONGEST = 600;
+
+    private StoryParts() {}
+
+    /** Returns the block that best combines the declared title, a heading tag and prose after it; -1 if none does. */
+    static int headline(BlockFeatures page, List<String> titles) {
+        int length = titles.stream()
+                .mapToInt(String::length)
+                .filter(chars -> chars > 0)
+                .min()
+                .orElse(1);
+        int best = -1;
+        double most = 0.6;
+        for (int i = 0; i < page.count(); i++) {
+            double covered = Math.min(1, 1.5 * page.blocks.get(i).text().length() / length);
+            double score = Math.max(0, page.title[i]) * covered
+                    + (page.layout.has(i, H1) ? 0.6 : page.headingLevel(i) > 0 ? 0.2 : 0)
+                    + (isOwn(page, i, TITLE) ? 0.1 : 0)
+                    + Math.min(0.2, page.prose.fraction(i + 1, i + 30))
+                    - 0.3 * page.link(i)
+                    - (page.size(i) < 15 ? 0.15 : 0);
+            if (score > most && page.size(i) < LONGEST / 2.0) {
+                most = score;
+                best = i;
+            }
+        }
+        return best;
+    }
+
+    /**
+     * Returns the part of each block.
+     *
+     * @param story whether each block is in the story according to the model or the ground truth
+     */
+    public static Part[] of(BlockFeatures page, boolean[] story) {
+        Part[] parts = new Part[page.count()];
+        Arrays.fill(parts, Part.NONE);
+        int first = -1;
+        int last = -1;
+        for (int i = 0; i < parts.length; i++) {
+            if (story[i] && i != page.headline && !isCaption(page, i)) {
+                first = first < 0 ? i : first;
+                last = i;
+            }
+        }
+        Sums body = new Sums(parts.length, i -> story[i] && !isCaption(page, i) ? page.size(i) : 0);
+        Sums captions = new Sums(parts.length, i -> story[i] && isCaption(page, i) ? page.size(i) : 0);
+        // In a photo essay the captions are the body.
+        boolean essay = captions.total() > body.total();
+        int start = page.headline >= 0 && page.headline < first ? Math.max(page.headline, first - 60) : first;
+        for (int i = 0; i < parts.length; i++) {
+            if (isCaption(page, i) && !(essay && story[i])) {
+                boolean own = i >= start - 3
+                        && i <= last + 1
+                        && first >= 0
+                        && isDescriptive(page, i)
+                        && !isElsewhere(page, i, body);
+                parts[i] = own ? Part.CAPTION : Part.OTHER_CAPTION;
+            }
+        }
+        Sums links = new Sums(parts.length, i -> page.link(i) * page.size(i));
+        Sums size = new Sums(parts.length, page::size);
+        for (int i = first + 1; first >= 0 && i < parts.length; i++) {
+            int table = page.layout.nearest(i, TABLE);
+            int from = page.layout.from[table];
+            int to = page.layout.to[table];
+            boolean within =
+                    to <= last || (from <= last + 1 && page.layout.wider[table] == page.layout.container[last]);
+            if (table != 0
+                    && from > first
+                    && within
+                    && to - from >= 4
+                    && links.of(from, to) < 0.3 * size.of(from, to)
+                    && parts[i] == Part.NONE
+                    && !isElsewhere(page, i, body)) {
+                parts[i] = Part.TABLE;
+            }
+        }
+        if (page.headline >= 0) {
+            parts[page.headline] = Part.HEADLINE;
+            int standfirst = standfirst(page, parts, story, body);
+            if (standfirst >= 0) {
+                parts[standfirst] = Part.STANDFIRST;
+            }
+        }
+        return parts;
+    }
+
+    private static int standfirst(BlockFeatures page, Part[] parts, boolean[] story, Sums body) {
+        for (int i = page.headline + 1; i < Math.min(parts.length, page.headline + NEAR); i++) {
+            if (parts[i] != Part.NONE
+                    || page.size(i) < SHORTEST_STANDFIRST
+                    || page.size(i) > LONGEST
+                    || page.link(i) > 0.5
+                    || (page.title[i] > 0.9 && page.repeated[i] > 0.9)
+                    || isElsewhere(page, i, body)) {
+                continue;
+            }
+            // A first paragraph often doubles as the description, but it has the style of the body.
+            boolean apart = !story[i] || !sharesStyle(page, i, story);
+            boolean subheading = i == page.headline + 1 && page.headingLevel(i) > 0;
+            if (apart
+                    && body.fraction(i, i + 1) < 0.5
+                    && (isOwn(page, i, STANDFIRST) || page.description[i] > 0.7 || subheading)) {
+                return i;
+            }
+            if (story[i] && page.size(i) > BlockFeatures.PROSE) {
+                break;
+            }
+        }
+        return -1;
+    }
+
+    private static boolean sharesStyle(BlockFeatures page, int block, boolean[] story) {
+        for (int i = block + 1; i < story.length; i++) {
+            if (story[i] && page.layout.sameStyle[i] == page.layout.sameStyle[block]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isCaption(BlockFeatures page, int block) {
+        int figcaption = page.layout.nearest(block, FIGCAPTION);
+        return (figcaption != 0 && page.layout.blocks(figcaption) <= 8) || isOwn(page, block, CAPTION);
+    }
+
+    private static boolean isDescriptive(BlockFeatures page, int block) {
+        boolean credit =
+                (page.layout.nearest(block, CREDIT) > page.layout.nearest(block, CAPTION) && isOwn(page, block, CREDIT))
+                        || page.text.has(block, CREDIT_CUE)
+                        || page.blocks.get(block).text().startsWith("©");
+        return page.size(block) >= (credit ? 60 : SHORTEST_CAPTION)
+                && page.link(block) < 0.7
+                && page.text.original[block] == block;
+    }
+
+    /** Returns whether a block is in a box of another kind that does not also contain the story. */
+    private static boolean isElsewhere(BlockFeatures page, int block, Sums body) {
+        for (int mark : ELSEWHERE) {
+            int e = page.layout.nearest(block, mark);
+            boolean withHeadline = page.layout.from[e] <= page.headline && page.headline < page.layout.to[e];
+            if (e != 0 && !withHeadline && body.fraction(page.layout.from[e], page.layout.to[e]) < 0.2) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether a mark is on an element that contains little more than the block. */
+    private static boolean isOwn(BlockFeatures page, int block, int mark) {
+        int e = page.layout.nearest(block, mark);
+        return e != 0 && page.layout.blocks(e) <= 3;
+    }
+}

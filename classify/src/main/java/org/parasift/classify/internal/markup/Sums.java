@@ -1,0 +1,34 @@
+package org.parasift.classify.internal.markup;
+
+import java.util.function.IntToDoubleFunction;
+
+/** Prefix sums of one value per block. */
+final class Sums {
+    private final double[] before;
+
+    Sums(int count, IntToDoubleFunction value) {
+        before = new double[count + 1];
+        for (int i = 0; i < count; i++) {
+            before[i + 1] = before[i] + value.applyAsDouble(i);
+        }
+    }
+
+    /** Returns the sum over a range, which is clipped to the page; {@code to} is exclusive. */
+    double of(int from, int to) {
+        int last = before.length - 1;
+        return before[Math.max(0, Math.min(to, last))] - before[Math.max(0, Math.min(from, last))];
+    }
+
+    double at(int block) {
+        return of(block, block + 1);
+    }
+
+    double total() {
+        return before[before.length - 1];
+    }
+
+    /** Returns a range's fraction of the page total. */
+    double fraction(int from, int to) {
+        return of(from, to) / (total() + 1);
+    }
+}

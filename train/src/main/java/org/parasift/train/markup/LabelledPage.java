@@ -1,0 +1,131 @@
+package org.parasift.train.markup;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.parasift.classify.WebPage;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.Decompression;
+
+/**
+ * A web page with its known article text.
+ *
+ * @param site pages of one site are never split between folds
+ * @param language a language code, or empty
+ * @param body the ground truth
+ * @param optional paragraphs that the ground truth leaves open
+ * @param extras the headline, standfirst and captions that the ground truth omits
+ */
+public record LabelledPage(
+        String id,
+        String site,
+        String language,
+        WebPage page,
+        String body,
+        List<String> optional,
+        List<String> extras) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public LabelledPage {
+        optional = List.copyOf(optional);
+        extras = List.copyOf(extras);
+    }
+
+    /**
+     * Reads a JSONL file, optionally compressed. Each line requires {@code html} and {@code body}; the other fields have the
+     * names of this record's components.
+     */
+    public static List<LabelledPage> read(Path file) throws IOException {
+        return readLines(file, List.of("html", "body"), json -> {
+            String id = json.path("id").asText();
+            String body = json.path("body").asText();
+            return new LabelledPage(
+                    id,
+                    json.path("site").asText(id.isEmpty() ? body : id),
+                    json.path("language").asText(),
+                    HtmlText.page(id, json.path("html").asText()),
+                    body,
+                    texts(json.path("optional")),
+                    texts(json.path("extras")));
+        });
+    }
+
+    /** Converts each line of a JSONL file, after checking that the required fields are strings. */
+    public static <T> List<T> readLines(Path file, List<String> required, Function<JsonNode, T> convert)
+            throws IOException {
+        List<T> records = new ArrayList<>();
+        int number = 0;
+        try (InputStream raw = Files.newInputStream(file);
+                BufferedReader lines = new BufferedReader(new InputStreamReader(
+                        Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                number++;
+                if (line.isBlank()) {
+                    continue;
+                }
+                JsonNode json = JSON.readTree(number == 1 && line.startsWith("\uFEFF") ? line.substring(1) : line);
+                for (String field : required) {
+                    if (!json.path(field).isTextual()) {
+                        throw new InputException(file.toString(), number, "no field '" + field + "'", "a string");
+                    }
+                }
+                records.add(convert.apply(json));
+            }
+        } catch (JsonProcessingException e) {
+            InputException failure =
+                    new InputException(file.toString(), number, "malformed JSON", "one object per line");
+            failure.initCause(e);
+            throw failure;
+        }
+        return records;
+    }
+
+    private static List<String> texts(JsonNode array) {
+        List<String> texts = new ArrayList<>();
+        array.forEach(text -> texts.add(text.asText()));
+        return texts;
+    }
+
+    /** Returns the text of each block. */
+    public List<String> blocks() {
+        Article article = page.article();
+        return IntStream.range(0, article.paragraphs().size())
+                .mapToObj(article::text)
+                .toList();
+    }
+
+    /** Returns whether each block is part of the ground truth. */
+    public boolean[] story() {
+        return WordGrams.label(blocks(), body);
+    }
+
+    /** Returns the page's cross-validation fold, which depends only on its site. */
+    public int fold(int folds) {
+        CRC32 sum = new CRC32();
+        sum.update(site.getBytes(StandardCharsets.UTF_8));
+        return (int) (sum.getValue() % folds);
+    }
+
+    /** Scores an extracted text; with {@code forgive}, the extras do not count as errors. */
+    public WordGrams.Score score(String extracted, boolean forgive) {
+        return WordGrams.score(
+                body,
+                extracted,
+                forgive ? Stream.concat(optional.stream(), extras.stream()).toList() : optional);
+    }
+}
