@@ -114,7 +114,7 @@ class BuiltInTest {
                 .isEqualTo(Run.in(fresh, "", "classify", ARTICLE).out());
         assertThat(Run.in(fresh, "", "compare", "built-in", "built-in", Run.SEEDS)
                         .out())
-                .contains("A and B give every row the same verdict");
+                .contains("A and B make the same prediction for every row");
     }
 
     @Test

@@ -60,11 +60,11 @@ class DecisionVerbsTest {
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(run.out())
                 .contains(
-                        "60 paragraphs that are not spam and 60 that are, of 20 articles",
-                        "THE DATA DOES NOT SUPPORT IT",
-                        "it takes 31 articles like these without an error, here are 20",
-                        "wrote     nothing; -o with --anyway writes");
-        assertThat(run.err()).contains("too little to show: at least 90 % of the rows that are not spam stay");
+                        "120 paragraphs (60 spam) in 20 articles",
+                        "NOT SUPPORTED: the target needs 31 articles without an error; the data has 20",
+                        "best      --min-kept 0.852 is supported",
+                        "wrote     nothing; -o with --anyway saves");
+        assertThat(run.err()).contains("the data does not support --min-kept 0.9");
         assertThat(tuned).doesNotExist();
         // without -o it is a question, and this the answer
         assertThat(Run.in(root, "", "tune", fresh(20), "-m", model, "--min-kept", "0.9")
@@ -76,11 +76,30 @@ class DecisionVerbsTest {
     }
 
     @Test
+    void tuneShowsWhatChangesAndItsSuggestionIsSupported() throws IOException {
+        Run run = Run.in(root, "", "tune", fresh(20), "-m", model, "--min-precision", "0.99", "--json", "-");
+        JsonNode figures = JSON.readTree(run.out());
+        assertThat(figures.at("/before/drop").asDouble()).isEqualTo(0.5);
+        String[] best = figures.at("/bestSupported/option").asText().split(" ", -1);
+        assertThat(Run.in(root, "", "tune", fresh(20), "-m", model, best[0], best[1])
+                        .out())
+                .contains("result    supported")
+                .containsPattern("before +after\ndrop threshold +0.5 ")
+                .containsPattern("spam precision +[0-9.]+% +[0-9.]+%");
+        Path missed = Files.writeString(
+                root.resolve("missed.csv"),
+                Files.readString(fresh(20)) + "m,0,spam,\"" + STORY.get(0).replace("N", "1") + "\"\n");
+        assertThat(Run.in(root, "", "tune", missed, "-m", model, "--min-precision", "0.1")
+                        .out())
+                .contains("warning   spam precision falls from 100.00% to ");
+    }
+
+    @Test
     void tuneWritesWhatTheDataSupports() throws IOException {
         Path tuned = root.resolve("supported.psm");
         Run run = Run.in(root, "", "tune", fresh(31), "-m", model, "--min-kept", "0.9", "-o", tuned);
         assertThat(run.code()).as(run.out()).isZero();
-        assertThat(run.out()).contains("(bounded by article)", "the data supports it, with 95 % confidence");
+        assertThat(run.out()).contains("(by article)", "the target is met with 95% confidence");
         assertThat(Run.in(root, "", "inspect", tuned).out())
                 .contains("policy.goal = at least 90 % of the rows", "policy.supported = yes", "31 articles");
     }
@@ -92,7 +111,7 @@ class DecisionVerbsTest {
         Run run =
                 Run.in(root, "", "tune", fresh(3), "-m", "built-in", "--any-subject", "--min-kept", "0.7", "-o", tuned);
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("the model's own thresholds carry the promise and stay");
+        assertThat(run.out()).contains("thresholds unchanged");
         assertThat(ModelFile.read(tuned).policy())
                 .isEqualTo(ParagraphClassifier.builtIn().model().policy());
     }
@@ -102,11 +121,11 @@ class DecisionVerbsTest {
         Path tuned = root.resolve("known.psm");
         Run run = Run.in(root, "", "tune", Run.SEEDS, "-m", model, "--min-kept", "0.5", "-o", tuned);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(run.err()).contains("the model was trained on ", "--anyway takes these");
+        assertThat(run.err()).contains("the model was trained on ", "--anyway tunes on these");
         assertThat(tuned).doesNotExist();
         Run anyway = Run.in(root, "", "tune", Run.SEEDS, "-m", model, "--min-kept", "0.5", "--anyway");
         assertThat(anyway.code()).isZero();
-        assertThat(anyway.out()).contains("no promise: the model was trained on these articles");
+        assertThat(anyway.out()).contains("no guarantee: the model was trained on these articles");
     }
 
     /** The labels follow even chance, the decisions the thresholds: what is dropped has scores of its own. */
@@ -120,8 +139,7 @@ class DecisionVerbsTest {
         assertThat(reviewed).isPositive();
         Run run = Run.in(root, "", "evaluate", Run.SEEDS, "-m", strict);
         assertThat(run.out())
-                .contains(
-                        "decision  rows  spam  rest\n", "review from 0.5, drop from 1.0; what is dropped is spam with")
+                .contains("decision  rows  spam  other\n", "review from 0.5, drop from 1.0\ndropped spam: precision")
                 .containsPattern("REVIEW +" + reviewed + " ")
                 .containsPattern("DROP +" + dropped + " ");
         JsonNode figures = JSON.readTree(Run.in(root, "", "evaluate", Run.SEEDS, "-m", strict, "--json", "-")
@@ -147,13 +165,12 @@ class DecisionVerbsTest {
         assertThat(cost.err()).contains("as fp=20,fn=1");
         Run good = Run.in(root, "", "tune", fresh(20), "-m", model, "--cost", "fp=20,fn=1");
         assertThat(good.code()).isZero();
-        assertThat(good.out()).contains("least cost, 20 for a lost row and 1 for spam that stays", "give -o to write");
-        assertThat(good.out())
-                .contains("cheaper than dropping nothing, also on articles that had no part in the choice");
+        assertThat(good.out()).contains("20 per on-topic row dropped, 1 per spam row kept", "pass -o to save");
+        assertThat(good.out()).contains("supported: cheaper than dropping nothing");
         // So few articles that share their sentences count as one.
         assertThat(Run.in(root, "", "tune", fresh(3), "-m", model, "--cost", "fp=20,fn=1")
                         .out())
-                .contains("NOT SHOWN TO BE CHEAPER than dropping nothing, by 1 article (it takes 5 or more)");
+                .contains("not significantly cheaper than dropping nothing on 1 article (at least 5 are needed)");
     }
 
     @Test
@@ -166,16 +183,16 @@ class DecisionVerbsTest {
         assertThat(run.code()).isZero();
         assertThat(run.out())
                 .contains(
-                        "99 paragraphs of 5 articles, 4 without copies",
+                        "99 paragraphs in 5 articles, 4 after merging near-duplicates",
                         "F1 of spam",
-                        "95 % interval",
-                        "McNemar's exact test: p = ",
+                        "95% CI",
+                        "McNemar's exact test: p ",
                         "too few articles",
                         "Undecided: A was trained on ",
                         "; B was trained on ",
-                        "; take data that neither has seen.");
+                        "; use data that neither was trained on.");
         Run same = Run.in(root, "", "compare", model, model, Run.SEEDS);
-        assertThat(same.out()).contains("A and B give every row the same verdict");
+        assertThat(same.out()).contains("A and B make the same prediction for every row");
         assertThat(Run.in(root, "", "compare", model, root.resolve("none.psm"), Run.SEEDS)
                         .code())
                 .isEqualTo(ExitCode.UNUSABLE_MODEL);
@@ -205,13 +222,13 @@ class DecisionVerbsTest {
             fresh.append(i).append(" months for free\n");
         }
         String rows = known + fresh.substring(fresh.indexOf("\n") + 1);
-        String leftOut = "left out  5 articles that the model was trained on: 000_e9ef81e98f718a95, ";
+        String leftOut = "excluded  5 articles that the model was trained on: 000_e9ef81e98f718a95, ";
         Run tune = Run.in(root, rows, "tune", "-", "-m", model, "--min-kept", "0.9");
-        assertThat(tune.out()).contains("6 paragraphs that are not spam and 6 that are, of 1 article", leftOut);
+        assertThat(tune.out()).contains("12 paragraphs (6 spam) in 1 article", leftOut);
         Run compare = Run.in(root, rows, "compare", model, model, "-");
-        assertThat(compare.out()).contains("12 paragraphs of 1 article", leftOut);
+        assertThat(compare.out()).contains("12 paragraphs in 1 article", leftOut);
         assertThat(Run.in(root, rows, "evaluate", "-", "-m", model).out())
-                .contains("12 paragraphs scored", "left out: 5 articles that the model was trained on: 000_");
+                .contains("12 paragraphs scored", "excluded: 5 articles that the model was trained on: 000_");
         for (Object[] verb : new Object[][] {
             {"tune", "-", "-m", model, "--min-kept", "0.9", "--json", "-"},
             {"compare", model, model, "-", "--json", "-"}
@@ -228,7 +245,7 @@ class DecisionVerbsTest {
     void figuresMayBeHadAsJson() throws IOException {
         Path file = root.resolve("tune.json");
         Run text = Run.in(root, "", "tune", Run.SEEDS, "--anyway", "-m", model, "--min-kept", "0.9", "--json", file);
-        assertThat(text.out()).contains("verdict   ");
+        assertThat(text.out()).contains("result    ");
         JsonNode tuning = JSON.readTree(file.toFile());
         assertThat(tuning.path("spam").asInt()).isEqualTo(24);
         assertThat(tuning.path("drop").asDouble())
@@ -241,7 +258,7 @@ class DecisionVerbsTest {
         assertThat(same.path("f1").path("difference").asDouble()).isZero();
         assertThat(same.path("f1").path("interval95").size()).isEqualTo(2);
         assertThat(same.path("mcNemar").asDouble()).isEqualTo(1);
-        assertThat(same.path("sentence").asText()).contains("every row the same verdict");
+        assertThat(same.path("sentence").asText()).contains("the same prediction for every row");
     }
 
     @Test

@@ -35,9 +35,9 @@ class LabelVerbsTest {
         Run run = Run.in(root, "", "agree", anna, ben);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out())
-                .contains("both      3 paragraphs of 1 article\n")
+                .contains("shared    3 paragraphs in 1 article\n")
                 .contains("3 paragraphs, 2 with the same label; kappa 0.400 (too few articles for an interval)")
-                .endsWith("they differ on\na, paragraph 2: A spam, B on-topic\n    More\n");
+                .endsWith("disagreements\na, paragraph 2: A spam, B on-topic\n    More\n");
     }
 
     @Test
@@ -53,7 +53,7 @@ class LabelVerbsTest {
                                 + "a,0,on-topic,,yes,,Talks end\na,1,spam,,no,,More\nb,0,on-topic,,yes,,Strike\nc,0,spam,promo,yes,,Sign up\n");
         Run again = Run.in(root, "", "agree", anna, ben, "-o", both);
         assertThat(again.code()).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(again.err()).contains("both.csv: has labels already (expected a new file)");
+        assertThat(again.err()).contains("both.csv: already contains labels (expected a new file)");
     }
 
     @Test
@@ -76,7 +76,7 @@ class LabelVerbsTest {
         Run run = Run.in(root, "", "agree", anna, ben, "-o", both);
         assertThat(run.out())
                 .contains("2 paragraphs, 2 with the same label")
-                .contains("they differ on\na, paragraph 0: A spam (promo), B spam (teaser)\n    Sign up\n");
+                .contains("disagreements\na, paragraph 0: A spam (promo), B spam (teaser)\n    Sign up\n");
         assertThat(both).hasContent(HEADER + "a,0,spam,,yes,,Sign up\na,1,on-topic,,yes,,Talks\n");
     }
 

@@ -87,6 +87,7 @@ class ReadingOptionsTest {
     void aFormatWithoutLabelsIsRefused() {
         Run run = Run.in(root, "", "evaluate", table, "--from", "html");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("--from HTML (expected csv, tsv or jsonl, which have labels)");
+        assertThat(run.err())
+                .contains("--from HTML (expected csv, tsv, jsonl, xlsx or parquet; omit --from for fastText)");
     }
 }

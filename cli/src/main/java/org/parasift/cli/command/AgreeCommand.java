@@ -21,15 +21,16 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares the labels of two people, and merges them. */
+/** Compares and merges two label files. */
 @Command(
         name = "agree",
-        description = "Says how far two people agree who have labelled the same articles: Cohen's kappa with its 95 %%"
-                + " interval (bootstrap by article), and every paragraph on which they differ.",
+        header = "Measure the agreement between two label files.",
+        description = "Reports Cohen's kappa with a 95%% bootstrap interval by article, and lists every paragraph on"
+                + " which the files disagree.",
         footer = """
 
-                With -o both files become one: paragraphs with two labels are marked as not sure, so that nothing is learned
-                from them until somebody decides, as with 'parasift label crawl/ -o both.csv'. Spam of two kinds has none there.
+                With -o, the files are merged. Paragraphs with conflicting labels get sure=no and are not trained on until \
+                you resolve them, for example with 'parasift label crawl/ -o both.csv'. Conflicting kinds are left empty.
 
                 Examples:
                   parasift agree anna.csv ben.csv
@@ -38,17 +39,17 @@ final class AgreeCommand extends Verb {
     @Parameters(index = "0", paramLabel = "A", description = DataOptions.DATA)
     private @Nullable Path a;
 
-    @Parameters(index = "1", paramLabel = "B", description = "Another one.")
+    @Parameters(index = "1", paramLabel = "B", description = "The second set of labels.")
     private @Nullable Path b;
 
     @Option(
             names = {"-o", "--output"},
             converter = OptionValues.LabelsPath.class,
             paramLabel = "BOTH.csv",
-            description = "Write the labels of both to a new file; their articles need not be the same.")
+            description = "Merge the labels into a new file. The inputs may cover different articles.")
     private @Nullable Path output;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of the bootstrap (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
     @Mixin
@@ -72,15 +73,15 @@ final class AgreeCommand extends Verb {
     }
 
     private String text(Agreement agreement) {
-        StringBuilder text = new StringBuilder("A         " + a + "\nB         " + b + "\nboth      "
-                + Figures.count(agreement.all().paragraphs(), "paragraph") + " of "
+        StringBuilder text = new StringBuilder("A         " + a + "\nB         " + b + "\nshared    "
+                + Figures.count(agreement.all().paragraphs(), "paragraph") + " in "
                 + Figures.count(agreement.articles(), "article") + "\n\n");
         if (agreement.sure().paragraphs() < agreement.all().paragraphs()) {
             text.append(line("both sure", agreement.sure()));
         }
         text.append(line("all", agreement.all()));
         if (!agreement.differing().isEmpty()) {
-            text.append("\nthey differ on\n");
+            text.append("\ndisagreements\n");
         }
         for (Agreement.Pair pair : agreement.differing()) {
             text.append(
@@ -93,12 +94,12 @@ final class AgreeCommand extends Verb {
 
     private static String line(String name, Agreement.Kappa kappa) {
         String share = kappa.paragraphs() == 0
-                ? "no paragraph"
+                ? "no paragraphs"
                 : Figures.count(kappa.paragraphs(), "paragraph") + ", " + kappa.equal() + " with the same label";
         String figure = kappa.value()
                 .map(value -> "; kappa " + ScoreTable.withInterval(value, kappa.interval())
                         + (kappa.interval().isKnown() ? "" : " (too few articles for an interval)"))
-                .orElse("; no kappa, since there is one label only");
+                .orElse("; kappa is undefined for a single label");
         return String.format(Locale.ROOT, "%-10s", name) + share + figure + "\n";
     }
 
@@ -113,7 +114,7 @@ final class AgreeCommand extends Verb {
         second.requireArticles();
         LabelFile file = LabelFile.open(to);
         if (!file.rows().isEmpty()) {
-            throw new InputException(to.toString(), 0, "has labels already", "a new file");
+            throw new InputException(to.toString(), 0, "already contains labels", "a new file");
         }
         Map<String, List<Example>> merged = Example.byArticle(first.examples());
         Example.byArticle(second.examples()).forEach((id, rows) -> merged.merge(id, rows, AgreeCommand::both));
@@ -121,7 +122,7 @@ final class AgreeCommand extends Verb {
         console.out().write("\nwrote     " + to + ": " + Figures.count(merged.size(), "article") + "\n");
     }
 
-    /** One list of rows out of two for the same paragraphs. */
+    /** Merges two sets of labels for the same article. */
     private static List<Example> both(List<Example> first, List<Example> second) {
         List<Example> rows = new ArrayList<>();
         for (int p = 0; p < first.size(); p++) {

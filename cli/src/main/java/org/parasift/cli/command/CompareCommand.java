@@ -25,27 +25,28 @@ import picocli.CommandLine.Parameters;
 /** Compares two models on the same labelled data. */
 @Command(
         name = "compare",
-        description = "Compares two models on labelled data that neither has seen: the difference with its 95 %%"
-                + " interval (paired bootstrap) and a randomization test, both over articles, or over sites where a"
-                + " column names them. One is called better only if both say so.",
+        header = "Test which of two models is better.",
+        description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
+                + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
+                + " the data has a site column, and articles otherwise.",
         footer = """
 
                 Examples:
                   parasift compare built-in new.psm fresh.csv
                   parasift compare old.psm new.psm - --json - < fresh.csv""")
 final class CompareCommand extends Verb {
-    private static final String OTHER_LABELS = "; models of other labels cannot be compared on this data";
+    private static final String OTHER_LABELS = "; both models must know every label in the data";
 
-    @Parameters(index = "0", paramLabel = "A.psm", description = "A model, or built-in.")
+    @Parameters(index = "0", paramLabel = "A.psm", description = "The first model: a file or 'built-in'.")
     private @Nullable Path a;
 
-    @Parameters(index = "1", paramLabel = "B.psm", description = "Another, or built-in.")
+    @Parameters(index = "1", paramLabel = "B.psm", description = "The second model.")
     private @Nullable Path b;
 
     @Parameters(index = "2", paramLabel = "DATA", description = DataOptions.DATA)
     private @Nullable Path data;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of the bootstrap (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
     @Mixin
@@ -68,7 +69,7 @@ final class CompareCommand extends Verb {
         List<String> labels = List.copyOf(all);
         Corpus corpus = columns.read(console, data).spelledLike(labels);
         if (corpus.counted().isEmpty()) {
-            throw new InputException(corpus.file(), 0, "no labelled row", "rows to compare on");
+            throw new InputException(corpus.file(), 0, "no labelled row", "at least one; see --label-column");
         }
         corpus.requireLabels(first.labels(), nameA.shown(), OTHER_LABELS);
         corpus.requireLabels(second.labels(), nameB.shown(), OTHER_LABELS);
@@ -91,11 +92,11 @@ final class CompareCommand extends Verb {
         leaked.forEach(figures.putArray("leaked")::add);
         String unfair = seen(first, "A", corpus) + seen(second, "B", corpus);
         if (known && unfair.isEmpty()) {
-            unfair = "one of the models knows the labels of every article; ";
+            unfair = "every article was used to train one of the models; ";
         }
         String sentence = comparison.sentence("A", "B");
         if (!unfair.isEmpty() && comparison.units().differing() > 0) {
-            sentence = "Undecided: " + unfair + "take data that neither has seen.";
+            sentence = "Undecided: " + unfair + "use data that neither was trained on.";
             figures.put("sentence", sentence);
         }
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
@@ -106,19 +107,19 @@ final class CompareCommand extends Verb {
     private String text(Corpus corpus, PairedComparison comparison, List<String> leftOut) {
         return "A         " + a + "\nB         " + b + "\ndata      " + corpus.name() + ": "
                 + Figures.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
-                + (corpus.plain() ? "" : " of " + Figures.count(comparison.articles(), "article"))
+                + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
-                + (leftOut.isEmpty() ? "" : "left out  " + Figures.trainedOn(leftOut) + "\n") + "\n"
+                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn(leftOut) + "\n") + "\n"
                 + ComparisonText.figures(comparison, "A", "B");
     }
 
     private static String independent(PairedComparison comparison) {
         PairedComparison.Units units = comparison.units();
         if (units.name().equals("site")) {
-            return " of " + Figures.count(units.all(), "site");
+            return " from " + Figures.count(units.all(), "site");
         }
-        return units.all() < comparison.articles() ? ", " + units.all() + " without copies" : "";
+        return units.all() < comparison.articles() ? ", " + units.all() + " after merging near-duplicates" : "";
     }
 
     private static String seen(Model model, String name, Corpus corpus) {

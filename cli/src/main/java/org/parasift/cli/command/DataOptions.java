@@ -16,13 +16,13 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine.Option;
 
-/** Options of verbs that read labelled data. */
+/** Options shared by the commands that read labelled data. */
 final class DataOptions extends ReadingOptions {
     private static final long serialVersionUID = 1;
 
-    /** What a parameter for labelled data says of itself. */
-    static final String DATA =
-            "A labelled table or JSON (- for standard input), or a folder of articles with labels.csv.";
+    /** The help text of a labelled-data parameter. */
+    static final String DATA = "Labelled data: a table, JSON, a fastText file, a Label Studio export, a folder with"
+            + " labels.csv or one subfolder per label, or - for standard input.";
 
     private static final Set<Format> LABELLED =
             Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
@@ -36,18 +36,18 @@ final class DataOptions extends ReadingOptions {
     @Option(
             names = "--sure-column",
             paramLabel = "NAME",
-            description = "Column that says whether the label is sure: yes, mixed or no (default: sure).")
+            description = "Column with the label's certainty: yes, mixed or no (default: sure).")
     private String sure = "sure";
 
     @Option(
             names = "--site-column",
             paramLabel = "NAME",
-            description = "Column with the site that the article comes from (default: site).")
+            description = "Column with the article's site (default: site).")
     private String site = "site";
 
     @Option(
             names = "--na-is-label",
-            description = "NA, NaN, null and the like are labels (default: rows with them have none).")
+            description = "Treat NA, NaN, null and similar values as labels instead of missing.")
     private boolean naIsLabel;
 
     CsvColumns columns() {
@@ -60,7 +60,10 @@ final class DataOptions extends ReadingOptions {
         Optional<Format> format = from();
         if (format.isPresent() && !LABELLED.contains(format.get())) {
             throw new InputException(
-                    data.toString(), 0, "--from " + format.get(), "csv, tsv or jsonl, which have labels");
+                    data.toString(),
+                    0,
+                    "--from " + format.get(),
+                    "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText");
         }
         CorpusOptions options = new CorpusOptions(
                 columns(),
@@ -74,7 +77,7 @@ final class DataOptions extends ReadingOptions {
         Corpus corpus = OutputOptions.isDash(data)
                 ? CorpusReader.read(console.in(), "standard input", options)
                 : CorpusReader.read(data, options);
-        console.counts().add(corpus.counted().size()); // those that stay without a label are among the skipped
+        console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
         console.tell(corpus.notices(), corpus.replaced());
         return corpus;
     }

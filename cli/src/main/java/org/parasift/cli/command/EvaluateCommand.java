@@ -21,8 +21,9 @@ import picocli.CommandLine.Parameters;
 /** Scores a model on labelled data. */
 @Command(
         name = "evaluate",
-        description = "Scores a model on labelled data, beside simple rules. Scores on the data that the model was"
-                + " trained on say nothing.",
+        header = "Score a model on labelled data.",
+        description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines. Articles"
+                + " that the model was trained on are excluded.",
         footer = """
 
                 Examples:
@@ -46,7 +47,7 @@ final class EvaluateCommand extends Verb {
 
     @Override
     int run() throws IOException {
-        check(!(json.instead() && report.instead()), "--json - and --report - exclude each other");
+        check(!(json.instead() && report.instead()), "--json - and --report - cannot both write to standard output");
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         Corpus corpus =
                 columns.read(console, data).spelledLike(classifier.model().labels());
@@ -85,7 +86,7 @@ final class EvaluateCommand extends Verb {
                 + (corpus.plain() ? "" : Figures.count(evaluation.articles(), "article") + ", ")
                 + Figures.count(evaluation.scored(), corpus.plain() ? "text" : "paragraph")
                 + " scored"
-                + (unsure > 0 ? ", " + unsure + " left out as not sure" : "")
+                + (unsure > 0 ? ", " + unsure + " unsure or unlabelled rows excluded" : "")
                 + leaks(evaluation)
                 + "\n\n" + ScoreTable.of(evaluation);
     }
@@ -95,7 +96,7 @@ final class EvaluateCommand extends Verb {
             return "";
         }
         return evaluation.onTrainingData()
-                ? "\nwarning: the model was trained on all of these articles; the scores say nothing"
-                : "\nleft out: " + Figures.trainedOn(evaluation.leaked());
+                ? "\nwarning: the model was trained on all of these articles; the scores are optimistically biased"
+                : "\nexcluded: " + Figures.trainedOn(evaluation.leaked());
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
@@ -28,22 +29,25 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Chooses the thresholds of a model. */
+/** Selects a model's thresholds. */
 @Command(
         name = "tune",
-        description = {
-            "Chooses from which probability on paragraphs are dropped or reviewed, by labelled data that the model has"
-                    + " not seen. What is promised holds with 95 %% confidence, bounded by article, or by site where a"
-                    + " column names them. If the data does not support it, it is said how much would, nothing is"
-                    + " written, and with -o the exit code is 1."
-        },
+        header = "Select the drop and review thresholds for a target.",
+        description =
+                "Finds the lowest drop threshold that meets a target with 95%% confidence, using labelled data that"
+                        + " the model was not trained on, and prints recall and precision before and after. If the data does"
+                        + " not support the target, it reports the best target that it does support; -o then writes nothing"
+                        + " and exits with 1.",
         footer = """
 
+                About 100 articles support --min-kept 0.9 to 0.95 and --min-precision 0.8. A target of 0.99 takes about \
+                500. If the data has a site column, sites count instead of articles unless you pass --by article.
+
                 Examples:
-                  parasift tune fresh.csv -m articles.psm --min-kept 0.995 -o careful.psm
-                  parasift tune fresh.csv --min-precision 0.95
+                  parasift tune fresh.csv -m articles.psm --min-kept 0.9 -o careful.psm
+                  parasift tune fresh.csv --min-precision 0.8
                   parasift tune fresh.csv --cost fp=20,fn=1 -o cheap.psm
-                  parasift tune - --min-kept 0.995 --json - < fresh.csv""")
+                  parasift tune - --min-kept 0.95 --by article --json - < fresh.csv""")
 final class TuneCommand extends Verb {
     @Parameters(paramLabel = "DATA", description = DataOptions.DATA)
     private @Nullable Path data;
@@ -58,22 +62,22 @@ final class TuneCommand extends Verb {
             names = "--review",
             paramLabel = "P",
             converter = OptionValues.Probability.class,
-            description = "Review begins at this probability of spam (default: where it begins for the model; 0.5"
-                    + " if it reviews nothing).")
+            description = "Review threshold: the spam probability from which paragraphs are marked REVIEW (default:"
+                    + " the model's, or 0.5 if it has none).")
     private @Nullable Double review;
 
     @Option(
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "OUT.psm",
-            description = "Write the model with the thresholds chosen; - for standard output, the text goes to standard"
-                    + " error then.")
+            description =
+                    "Write the tuned model. With -, it goes to standard output and the summary to standard error.")
     private @Nullable Path output;
 
     @Option(
             names = "--anyway",
-            description = "Write thresholds that the data does not support, and take articles that the model was"
-                    + " trained on; then nothing is promised.")
+            description = "Write the thresholds without a guarantee if the data does not support the target or was"
+                    + " used in training.")
     private boolean anyway;
 
     @Mixin
@@ -85,27 +89,27 @@ final class TuneCommand extends Verb {
     @Mixin
     private final DataOptions columns = new DataOptions();
 
-    /** What is wanted; one of three. */
+    /** The target; exactly one is required. */
     static final class Goal {
         @Option(
                 names = "--min-kept",
-                paramLabel = "SHARE",
+                paramLabel = "FRACTION",
                 converter = OptionValues.Share.class,
-                description = "At least this share of what is not spam is not dropped.")
+                description = "Minimum on-topic recall: the fraction of on-topic paragraphs to keep.")
         private @Nullable Double minKept;
 
         @Option(
                 names = "--min-precision",
-                paramLabel = "SHARE",
+                paramLabel = "FRACTION",
                 converter = OptionValues.Share.class,
-                description = "At least this share of what is dropped is spam.")
+                description = "Minimum precision: the fraction of dropped paragraphs that are spam.")
         private @Nullable Double minPrecision;
 
         @Option(
                 names = "--cost",
                 paramLabel = "fp=A,fn=B",
                 converter = OptionValues.Cost.class,
-                description = "Least cost: A for a paragraph lost, B for spam that stays.")
+                description = "Minimize cost: A per on-topic paragraph dropped, B per spam paragraph kept.")
         private Tuning.@Nullable LeastCost cost;
 
         Tuning.Goal goal() {
@@ -119,11 +123,11 @@ final class TuneCommand extends Verb {
     @Override
     int run() throws IOException {
         boolean modelOut = OutputOptions.isDash(output);
-        check(!(modelOut && json.instead()), "-o - and --json - exclude each other");
+        check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         Model old = model.read(console);
         if (old.labels().size() != 2 || !old.labels().contains("spam")) {
-            throw new NoModelException(model.shown() + ": a model of the labels " + String.join(", ", old.labels())
-                    + " (thresholds are for spam and one other)");
+            throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", old.labels())
+                    + " (thresholds require spam and one other label)");
         }
         Corpus corpus = columns.read(console, data).spelledLike(old.labels());
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
@@ -138,8 +142,8 @@ final class TuneCommand extends Verb {
             throw new InputException(
                     corpus.file(),
                     0,
-                    "rows of " + (found.isEmpty() ? "no label" : String.join("", found) + " only"),
-                    "rows of spam and of the other label that the model has not seen");
+                    found.isEmpty() ? "no labelled rows" : "only " + String.join("", found) + " rows",
+                    "rows of both labels that the model was not trained on");
         }
         List<String> files = TrainedOn.files(old, corpus);
         boolean known = evaluation.onTrainingData() || !files.isEmpty();
@@ -149,48 +153,75 @@ final class TuneCommand extends Verb {
                     0,
                     "the model was trained on "
                             + (files.isEmpty() ? "all of these articles" : String.join(", ", files)),
-                    "articles that it has not seen, or nothing can be promised; --anyway takes these");
+                    "unseen articles; --anyway tunes on these without a guarantee");
         }
         SamplingUnits units = unit.of(corpus);
-        Tuning chosen = Tuning.of(old.labels(), predictions, units, goal.goal(), reviewed(old.policy()), 1);
-        Optional<Tuning> own = !known && !chosen.supported() && goal.goal() instanceof Tuning.MinKept kept
+        Function<Tuning.Goal, Tuning> fromData =
+                target -> Tuning.of(old.labels(), predictions, units, target, reviewed(old.policy()), 1);
+        Function<Tuning.Goal, Optional<Tuning>> fromModel = target -> !known && target instanceof Tuning.MinKept kept
                 ? Tuning.ofModel(old, predictions, units, kept, Optional.ofNullable(review))
                 : Optional.empty();
+        Tuning chosen = fromData.apply(goal.goal());
+        Optional<Tuning> own = chosen.supported() ? Optional.empty() : fromModel.apply(goal.goal());
         Tuning tuning = own.orElse(chosen);
+        Optional<Tuning> best = known || tuning.supported()
+                ? Optional.empty()
+                : Tuning.bestSupported(
+                        goal.goal(), target -> fromModel.apply(target).orElseGet(() -> fromData.apply(target)));
+        boolean byArticle = !known
+                && !tuning.supported()
+                && units.name().equals("site")
+                && Tuning.of(
+                                old.labels(),
+                                predictions,
+                                SamplingUnits.of(corpus, false),
+                                goal.goal(),
+                                Optional.empty(),
+                                1)
+                        .supported();
         boolean promised = tuning.supported() && !known;
-        String wrote = "nothing; give -o to write the model with these thresholds";
+        String wrote = "nothing; pass -o to save the tuned model";
         if (!promised && !anyway) {
-            wrote = "nothing; -o with --anyway writes these thresholds without a promise";
+            wrote = "nothing; -o with --anyway saves these thresholds without a guarantee";
         } else if (output != null) {
             Model tuned = old.with(tuning.policy()).withManifest(manifest(old, corpus, tuning, promised));
             ModelOption.write(console, tuned, output);
             wrote = output.toString();
         }
-        String text = TuningText.of(corpus, evaluation, tuning, own.isPresent(), known) + "wrote     " + wrote + "\n";
+        String text = TuningText.of(corpus, evaluation, tuning, own.isPresent(), known)
+                + TuningText.alternatives(best, byArticle) + "wrote     " + wrote + "\n";
         if (modelOut) {
             console.say(text.stripTrailing());
         } else {
-            json.write(console, text, () -> figures(corpus, old, tuning, evaluation));
+            json.write(console, text, () -> figures(corpus, old, tuning, evaluation, best));
         }
         if (promised || anyway || output == null) {
             return ExitCode.DONE;
         }
-        console.complain(
-                corpus.file() + ": too little to show: " + tuning.goal().text());
+        console.complain(corpus.file() + ": the data does not support " + TuningText.option(tuning.goal()));
         return ExitCode.BAD_INPUT;
     }
 
-    /** Where review begins if anything says so: the option, or a model that reviews something. */
+    /** Returns the review threshold from the option, or else the model's if it has one. */
     private Optional<Double> reviewed(DecisionPolicy policy) {
         return review == null && policy.review() < policy.drop()
                 ? Optional.of(policy.review())
                 : Optional.ofNullable(review);
     }
 
-    private static ObjectNode figures(Corpus corpus, Model old, Tuning tuning, Evaluation evaluation) {
+    private static ObjectNode figures(
+            Corpus corpus, Model old, Tuning tuning, Evaluation evaluation, Optional<Tuning> best) {
         ObjectNode figures = tuning.toJson();
         TrainedOn.files(old, corpus).forEach(figures.putArray("trainedOn")::add);
         evaluation.leaked().forEach(figures.putArray("leaked")::add);
+        evaluation.decided().ifPresent(before -> figures.putObject("before")
+                .put("review", before.policy().review())
+                .put("drop", before.policy().drop())
+                .put("kept", before.counts().kept())
+                .put("recall", before.counts().recall())
+                .put("precision", before.counts().precision()));
+        best.ifPresent(
+                other -> figures.set("bestSupported", other.toJson().put("option", TuningText.option(other.goal()))));
         return figures;
     }
 

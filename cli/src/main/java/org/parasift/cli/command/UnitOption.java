@@ -4,21 +4,20 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.SamplingUnits;
 import picocli.CommandLine.Option;
 
-/** The option that says what bounds and tests take for independent. */
+/** Selects the sampling unit of confidence bounds and tests. */
 final class UnitOption {
-    /** What is drawn as a whole. */
     enum Unit {
-        /** Articles, copies of one story together. */
+        /** Articles, with near-duplicates merged. */
         ARTICLE,
-        /** Sites, where the data names several. */
+        /** Sites, if the data names at least two. */
         SITE
     }
 
     @Option(
             names = "--by",
             paramLabel = "UNIT",
-            description = "What is drawn independently: site, where the data names several, or article; then what is"
-                    + " said holds for further articles of the same sites (default: site).")
+            description = "Sampling unit: site or article (default: site if the data names several). With article,"
+                    + " results apply only to new articles from the same sites.")
     private Unit unit = Unit.SITE;
 
     SamplingUnits of(Corpus corpus) {

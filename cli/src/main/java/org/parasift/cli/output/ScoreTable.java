@@ -9,11 +9,11 @@ import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 
-/** Writes an evaluation as tables of text. */
+/** Formats an evaluation as text tables. */
 public final class ScoreTable {
     private ScoreTable() {}
 
-    /** Labels, confusion, kinds, what the thresholds make of it, and the simple rules beside the model. */
+    /** Formats the metrics, confusion matrix, recall by kind, decisions and baselines. */
     public static String of(Evaluation evaluation) {
         StringBuilder text = new StringBuilder();
         Scores scores = evaluation.scores();
@@ -32,7 +32,7 @@ public final class ScoreTable {
                         + ", macro F1 "
                         + withInterval(scores.macroF1(), scores.intervals().get("macroF1"))
                         + "\naverage precision " + Figures.score(scores.averagePrecision())
-                        + ", Brier " + Figures.score(scores.brier())
+                        + ", Brier score " + Figures.score(scores.brier())
                         + ", calibration error " + Figures.score(scores.ece()) + "\n\n");
         confusion(text, scores);
         if (!scores.perKind().isEmpty()) {
@@ -45,21 +45,21 @@ public final class ScoreTable {
             text.append('\n');
         }
         evaluation.decided().ifPresent(decided -> decisions(text, decided));
-        beside(text, evaluation);
+        baselines(text, evaluation);
         return text.toString();
     }
 
-    /** A score with the interval that holds 95 % of the bootstrap's draws, if that is known. */
+    /** Formats a score with its 95% confidence interval, if known. */
     public static String withInterval(double value, Scores.@Nullable Interval interval) {
         return Figures.score(value)
                 + (interval == null || !interval.isKnown()
                         ? ""
-                        : " (95 %: " + Figures.score(interval.low()) + " to " + Figures.score(interval.high()) + ")");
+                        : " (95% CI " + Figures.score(interval.low()) + " to " + Figures.score(interval.high()) + ")");
     }
 
     private static void confusion(StringBuilder text, Scores scores) {
         List<List<String>> rows = new ArrayList<>();
-        List<String> head = new ArrayList<>(List.of("truth \\ given"));
+        List<String> head = new ArrayList<>(List.of("actual \\ predicted"));
         head.addAll(scores.labels());
         rows.add(head);
         scores.confusion().forEach((truth, given) -> {
@@ -74,7 +74,7 @@ public final class ScoreTable {
     private static void decisions(StringBuilder text, Evaluation.Decided decided) {
         Decisions counts = decided.counts();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("decision", "rows", "spam", "rest"));
+        rows.add(List.of("decision", "rows", "spam", "other"));
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
@@ -83,17 +83,17 @@ public final class ScoreTable {
         table(text, rows);
         Map<String, Scores.Interval> intervals = decided.scores().intervals();
         Scores.Interval f1 = intervals.get("f1 " + decided.policy().dropLabel());
-        text.append(Figures.thresholds(decided.policy())
-                + "; what is dropped is spam with precision " + Figures.score(counts.precision())
-                + ", recall " + Figures.score(counts.recall()) + ",\nF1 " + withInterval(counts.f1(), f1)
-                + "; not dropped of the rest " + withInterval(counts.kept(), intervals.get("kept"))
-                + "; to be reviewed " + Figures.score(counts.reviewedShare()) + " of all\n\n");
+        text.append("thresholds: " + Figures.thresholds(decided.policy())
+                + "\ndropped spam: precision " + Figures.score(counts.precision())
+                + ", recall " + Figures.score(counts.recall()) + ", F1 " + withInterval(counts.f1(), f1)
+                + "\non-topic recall " + withInterval(counts.kept(), intervals.get("kept"))
+                + ", fraction to review " + Figures.score(counts.reviewedShare()) + "\n\n");
     }
 
-    private static void beside(StringBuilder text, Evaluation evaluation) {
+    private static void baselines(StringBuilder text, Evaluation evaluation) {
         List<List<String>> rows = new ArrayList<>();
         List<String> labels = evaluation.scores().labels();
-        List<String> head = new ArrayList<>(List.of("beside it", "accuracy", "macro F1"));
+        List<String> head = new ArrayList<>(List.of("classifier", "accuracy", "macro F1"));
         if (labels.size() == 2) {
             labels.forEach(label -> head.add("F1 " + label));
         }
@@ -114,7 +114,7 @@ public final class ScoreTable {
         return row;
     }
 
-    /** Columns as wide as their widest value; the first is words, the others are figures. */
+    /** Appends a table whose first column is left-aligned and whose others are right-aligned. */
     public static void table(StringBuilder text, List<List<String>> rows) {
         int[] width = new int[rows.get(0).size()];
         for (List<String> row : rows) {

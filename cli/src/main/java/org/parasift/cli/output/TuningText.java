@@ -1,94 +1,185 @@
 package org.parasift.cli.output;
 
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Tuning;
 
-/** Says which thresholds were chosen, what they do on the data, and whether the data supports them. */
+/** Formats the result of {@code parasift tune}. */
 public final class TuningText {
-    /** No outcome for fewer than this many is rare enough to show that something is cheaper. */
+    /** The fewest units with which the cost test can be significant. */
     private static final int FEW = 5;
+
+    /** A fall in recall or precision of this size gets a warning. */
+    private static final double NOTABLE = 0.05;
+
+    private static final List<String> METRICS = List.of(
+            "drop threshold",
+            "review threshold",
+            "on-topic recall",
+            "spam recall",
+            "spam precision",
+            "spam F1",
+            "rows dropped",
+            "rows to review");
 
     private TuningText() {}
 
     /**
-     * Data, goal, thresholds, and what they do.
+     * Formats the target, the metrics before and after tuning, and the guarantee.
      *
-     * @param own whether the thresholds are those that the model had
+     * @param corpus the labelled data
+     * @param evaluation the model's scores before tuning
+     * @param tuning the selected thresholds
+     * @param own whether the model's existing thresholds were kept
      * @param known whether the model was trained on the data
+     * @return lines of text
      */
     public static String of(Corpus corpus, Evaluation evaluation, Tuning tuning, boolean own, boolean known) {
-        Decisions rows = tuning.decisions();
-        DecisionPolicy policy = tuning.policy();
+        Decisions after = tuning.decisions();
         Tuning.Units units = tuning.units();
-        boolean leftOut = !evaluation.leaked().isEmpty() && !evaluation.onTrainingData();
-        String reviewed = "from " + policy.review() + " on: " + Figures.count(rows.reviewed(), "row") + ", "
-                + rows.reviewedSpam() + " of them spam";
-        return "data      " + corpus.name() + ": "
-                + Figures.count(rows.rest(), corpus.plain() ? "text" : "paragraph")
-                + " that are not spam and " + rows.spam() + " that are"
-                + (corpus.plain() ? "" : ", of " + Figures.count(tuning.articles(), "article"))
-                + (units.name().equals("site") ? " of " + Figures.count(units.all(), "site") : "")
-                + (leftOut ? "\nleft out  " + Figures.trainedOn(evaluation.leaked()) : "")
-                + "\nwanted    " + tuning.goal().text()
-                + "\ndrop      from P(spam) " + policy.drop() + " on: " + Figures.count(rows.dropped(), "row") + ", "
-                + rows.droppedSpam() + " of them spam (" + percent(rows.recall()) + " of all spam)"
-                + "\nreview    " + (policy.review() < policy.drop() ? reviewed : "nothing")
-                + "\nkept      " + percent(rows.kept()) + " of what is not spam; precision " + percent(rows.precision())
-                + "\nbound     " + bound(tuning, own)
-                + "\nverdict   " + verdict(tuning, own, known) + "\n";
+        boolean excluded = !evaluation.leaked().isEmpty() && !evaluation.onTrainingData();
+        StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
+                + Figures.count(after.rest() + after.spam(), corpus.plain() ? "text" : "paragraph")
+                + " (" + after.spam() + " spam)"
+                + (corpus.plain() ? "" : " in " + Figures.count(tuning.articles(), "article"))
+                + (units.name().equals("site") ? " from " + Figures.count(units.all(), "site") : "")
+                + (excluded ? "\nexcluded  " + Figures.trainedOn(evaluation.leaked()) : "")
+                + "\ntarget    " + target(tuning.goal()) + "\n\n");
+        List<String> old = evaluation
+                .decided()
+                .map(before -> column(before.policy(), before.counts()))
+                .orElse(List.of());
+        List<String> now = column(tuning.policy(), after);
+        List<List<String>> table = new ArrayList<>(List.of(List.of("", "before", "after")));
+        for (int i = 0; i < METRICS.size(); i++) {
+            table.add(List.of(METRICS.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
+        }
+        ScoreTable.table(text, table);
+        text.append("\nbound     " + bound(tuning, own) + "\nresult    " + result(tuning, own, known) + "\n");
+        evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
+            text.append(warning("on-topic recall", before.kept(), after.kept()));
+            text.append(warning("spam recall", before.recall(), after.recall()));
+            text.append(warning("spam precision", before.dropped() == 0 ? 0 : before.precision(), after.precision()));
+        });
+        return text.toString();
+    }
+
+    /**
+     * Formats what the data supports instead of the target.
+     *
+     * @param best the result for the highest supported target, if there is one
+     * @param byArticle whether the target is supported by article, though not by site
+     * @return lines of text, possibly none
+     */
+    public static String alternatives(Optional<Tuning> best, boolean byArticle) {
+        return best.map(other -> "best      " + option(other.goal()) + " is supported: drop threshold "
+                                + other.policy().drop() + ", on-topic recall "
+                                + percent(other.decisions().kept()) + ", spam recall "
+                                + percent(other.decisions().recall()) + ", precision "
+                                + percent(other.decisions().precision()) + "\n")
+                        .orElse("")
+                + (byArticle
+                        ? "hint      --by article supports the target for new articles from the same sites\n"
+                        : "");
+    }
+
+    /**
+     * Formats a target as it is written on the command line.
+     *
+     * @param goal the target
+     * @return the option and its value
+     */
+    public static String option(Tuning.Goal goal) {
+        if (goal instanceof Tuning.LeastCost cost) {
+            return "--cost fp=" + plain(cost.fp()) + ",fn=" + plain(cost.fn());
+        }
+        return goal instanceof Tuning.MinKept kept
+                ? "--min-kept " + plain(kept.share())
+                : "--min-precision " + plain(((Tuning.MinPrecision) goal).share());
+    }
+
+    private static String target(Tuning.Goal goal) {
+        if (goal instanceof Tuning.LeastCost cost) {
+            return "lowest cost: " + plain(cost.fp()) + " per on-topic row dropped, " + plain(cost.fn())
+                    + " per spam row kept";
+        }
+        return goal instanceof Tuning.MinKept kept
+                ? "on-topic recall of at least " + percent(kept.share())
+                : "spam precision of at least " + percent(((Tuning.MinPrecision) goal).share());
+    }
+
+    private static List<String> column(DecisionPolicy policy, Decisions counts) {
+        return List.of(
+                Double.toString(policy.drop()),
+                policy.review() < policy.drop() ? Double.toString(policy.review()) : "none",
+                percent(counts.kept()),
+                percent(counts.recall()),
+                counts.dropped() == 0 ? "-" : percent(counts.precision()),
+                Figures.score(counts.f1()),
+                Long.toString(counts.dropped()),
+                Long.toString(counts.reviewed()));
+    }
+
+    private static String warning(String metric, double before, double after) {
+        return before - after < NOTABLE
+                ? ""
+                : "warning   " + metric + " falls from " + percent(before) + " to " + percent(after) + "\n";
     }
 
     private static String bound(Tuning tuning, boolean own) {
         if (tuning.goal() instanceof Tuning.LeastCost cost) {
-            double nothing = cost.fn()
-                    * tuning.decisions().spam()
-                    / (tuning.decisions().spam() + tuning.decisions().rest());
+            Decisions rows = tuning.decisions();
             return String.format(
                     Locale.ROOT,
-                    "%.4f a row on this data, %.4f if nothing is dropped; with 95 %% confidence at most %.4f",
+                    "cost per row %.4f, at most %.4f with 95%% confidence; dropping nothing costs %.4f",
                     tuning.value(),
-                    nothing,
-                    tuning.bound());
+                    tuning.bound(),
+                    cost.fn() * rows.spam() / (rows.spam() + rows.rest()));
         }
-        return percent(tuning.value()) + " on this data; "
-                + (own ? "19 of 20 sites keep at least " : "with 95 % confidence at least ") + percent(tuning.bound())
+        return (tuning.goal() instanceof Tuning.MinKept ? "on-topic recall" : "spam precision") + " is at least "
+                + percent(tuning.bound())
                 + (own
-                        ? ", by the model's scores on sites held out in training"
-                        : " (bounded by " + tuning.units().name() + ")");
+                        ? " on 19 of 20 sites, according to the model's cross-validation"
+                        : " with 95% confidence (by " + tuning.units().name() + ")");
     }
 
-    /** What follows, and where a promise is not shown how much data would show it. */
-    private static String verdict(Tuning tuning, boolean own, boolean known) {
+    private static String result(Tuning tuning, boolean own, boolean known) {
         if (known) {
-            return "no promise: the model was trained on these articles, so its errors here are fewer than elsewhere";
+            return "no guarantee: the model was trained on these articles, so the metrics are optimistically biased";
         }
-        String units = Figures.count(tuning.units().all(), tuning.units().name());
+        Tuning.Units units = tuning.units();
+        String available = Figures.count(units.all(), units.name());
         if (own) {
-            return units + " cannot show it, but the model's own thresholds carry the promise and stay";
+            return "thresholds unchanged: too little data (" + available + "), but the model already meets the target";
         }
         if (tuning.goal() instanceof Tuning.LeastCost) {
             return tuning.supported()
-                    ? "cheaper than dropping nothing, also on articles that had no part in the choice"
-                    : "NOT SHOWN TO BE CHEAPER than dropping nothing, by " + units
-                            + (tuning.units().all() < FEW ? " (it takes " + FEW + " or more)" : "");
+                    ? "supported: cheaper than dropping nothing in cross-validation"
+                    : "NOT SUPPORTED: not significantly cheaper than dropping nothing on " + available
+                            + (units.all() < FEW ? " (at least " + FEW + " are needed)" : "");
         }
         if (tuning.supported()) {
-            return "the data supports it, with 95 % confidence";
+            return "supported: the target is met with 95% confidence";
         }
-        long needed = tuning.units().needed();
-        return "THE DATA DOES NOT SUPPORT IT with 95 % confidence: "
-                + (needed > tuning.units().all()
-                        ? "it takes " + needed + " " + tuning.units().name()
-                                + "s like these without an error, here are "
-                                + tuning.units().all()
-                        : "too many errors among " + units);
+        return "NOT SUPPORTED: "
+                + (units.needed() > units.all()
+                        ? "the target needs " + Figures.count(units.needed(), units.name())
+                                + " without an error; the data has " + units.all()
+                        : "too many errors for the amount of data (" + available + ")");
+    }
+
+    private static String plain(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     }
 
     private static String percent(double share) {
-        return String.format(Locale.ROOT, "%.2f %%", 100 * share);
+        return String.format(Locale.ROOT, "%.2f%%", 100 * share);
     }
 }

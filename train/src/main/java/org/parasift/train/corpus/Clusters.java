@@ -9,16 +9,15 @@ import java.util.Map;
 import org.parasift.text.Article;
 
 /**
- * Groups of articles that share text. Two articles belong together if they share {@value #SHARED} shingles or more, that
- * is a run of 19 words or two sentences of ten, as agency copy does; two texts of their own if they share half the
- * shingles of the shorter one. Shingles of more than {@value #COMMON} articles are boilerplate of a site, a common phrase, or a
- * story that many sites print. They join two articles only if half of the longer one is the same, which is so for copies of a
- * story, but not for articles with the same footer.
+ * Finds near-duplicate articles. Two articles are joined if they share at least {@value #SHARED} shingles, which is a
+ * run of 19 words or two sentences of ten. Two standalone texts are joined if they share half of the shorter one.
  *
- * <p>Every shared shingle is counted. MinHash signatures, which sample them, find similar articles but miss a single paragraph that
- * two long articles share, and such a paragraph leaks from training into test data. Of the articles that have a common shingle,
- * each is compared with the next {@value #NEXT} only: copies are still joined, one to the next, and the work grows linearly with
- * the text.
+ * <p>Shingles that appear in more than {@value #COMMON} articles are boilerplate, stock phrases or syndicated stories.
+ * They join two articles only if these share half of the longer one, and each article is compared with only the next
+ * {@value #NEXT} that have the shingle, which keeps the time linear.
+ *
+ * <p>All shingles are counted rather than sampled with MinHash, which would miss one paragraph shared by two long
+ * articles.
  */
 public final class Clusters {
     static final int SHARED = 12;
@@ -45,10 +44,11 @@ public final class Clusters {
     }
 
     /**
-     * For each article the index of the first article of its cluster. Which articles are together does not depend on the
-     * order they come in.
+     * Clusters articles. The result does not depend on their order.
      *
-     * @param plain whether the articles are texts of their own
+     * @param articles the articles
+     * @param plain whether they are standalone texts
+     * @return for each article, the index of the first article in its cluster
      */
     public static int[] of(List<Article> articles, boolean plain) {
         Clusters clusters = new Clusters(articles.size());

@@ -14,16 +14,16 @@ import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
 /**
- * Labelled articles, or labelled texts of their own.
+ * A set of labelled articles or standalone texts.
  *
- * @param name the file or folder as the user named it
- * @param file the file the rows stand in, for messages
- * @param plain whether every row is a text of its own; then each article has one paragraph
- * @param articles in the order of first mention
- * @param examples all rows, article by article, paragraphs in order; those that do not count among them
- * @param hashes SHA-256 of every file that was read, by its name without folders
- * @param replaced malformed byte sequences that were replaced while reading
- * @param notices what else the user should know: rows left out, labels respelt, a character set guessed
+ * @param name the file or folder, as the user named it
+ * @param file the file that contains the labels, for messages
+ * @param plain whether the rows are standalone texts, each stored as an article of one paragraph
+ * @param articles the articles, in order of first appearance
+ * @param examples all rows by article and paragraph, including those that are not scored
+ * @param hashes the SHA-256 hash of each input, by file name
+ * @param replaced the number of malformed byte sequences that were replaced
+ * @param notices skipped rows, merged label spellings and guessed charsets
  */
 public record Corpus(
         String name,
@@ -42,7 +42,7 @@ public record Corpus(
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
     }
 
-    /** Data of which there is nothing else to say. */
+    /** Creates a corpus without notices. */
     public Corpus(
             String name,
             String file,
@@ -54,16 +54,30 @@ public record Corpus(
         this(name, file, plain, articles, examples, hashes, replaced, new Notices());
     }
 
-    /** The labels of the rows that count, sorted. */
+    /**
+     * Returns the labels in use.
+     *
+     * @return the distinct labels of the {@linkplain #counted() counted rows}, sorted
+     */
     public List<String> labels() {
         return counted().stream().map(Example::label).distinct().sorted().toList();
     }
 
-    /** The rows that are trained on and scored, in order. */
+    /**
+     * Returns the rows that are trained on and scored.
+     *
+     * @return the rows not marked {@link Sure#NO}, in order
+     */
     public List<Example> counted() {
         return examples.stream().filter(Example::counts).toList();
     }
 
+    /**
+     * Removes articles.
+     *
+     * @param ids the IDs of the articles to remove
+     * @return the remaining corpus
+     */
     public Corpus without(Set<String> ids) {
         List<Article> others =
                 articles.stream().filter(article -> !ids.contains(article.id())).toList();
@@ -73,7 +87,14 @@ public record Corpus(
         return new Corpus(name, file, plain, others, rows, hashes, replaced, notices);
     }
 
-    /** Refuses rows whose label a model does not know; the message names it, and ends with the consequence. */
+    /**
+     * Checks that a model knows every label.
+     *
+     * @param known the model's labels
+     * @param model the model's name in the message
+     * @param consequence text to append to the message
+     * @throws InputException if a row has an unknown label or several labels
+     */
     public void requireLabels(Collection<String> known, String model, String consequence) {
         rejectSeveralLabels(known);
         for (Example row : counted()) {
@@ -87,20 +108,29 @@ public record Corpus(
         }
     }
 
-    /** Refuses texts of their own. */
+    /**
+     * Checks that the rows are paragraphs of articles.
+     *
+     * @throws InputException if they are standalone texts
+     */
     public void requireArticles() {
         if (plain) {
             throw new InputException(
-                    file, 0, "texts of their own", "articles: columns article, paragraph, label, text");
+                    file, 0, "standalone texts", "articles, with the columns article, paragraph, label and text");
         }
     }
 
-    /** The same with labels spelt as others are, where they differ in letter case, blanks, hyphens or underscores alone. */
+    /**
+     * Respells labels that differ from the given ones only in case, spaces, hyphens or underscores.
+     *
+     * @param others the preferred spellings
+     * @return a corpus with those spellings
+     */
     public Corpus spelledLike(Iterable<String> others) {
         return spelled(new LabelSpellings(others), new Notices());
     }
 
-    /** The same with one spelling for each label. */
+    /** Returns a copy with one spelling per label. */
     Corpus spelled(LabelSpellings spellings, Notices changes) {
         List<Example> spelled = new ArrayList<>(examples.size());
         for (Example example : examples) {
@@ -114,7 +144,12 @@ public record Corpus(
         return new Corpus(name, file, plain, articles, spelled, hashes, replaced, notices);
     }
 
-    /** This corpus; {@link InputException} if it has fewer than two labels, or several in a cell. */
+    /**
+     * Checks that a classifier can be trained on this corpus.
+     *
+     * @return this corpus
+     * @throws InputException if it has fewer than two labels, or a row with several
+     */
     public Corpus trainable() {
         rejectSeveralLabels(Set.of());
         List<String> labels = labels();

@@ -5,16 +5,16 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * How labelled data is read.
+ * Options for reading labelled data.
  *
- * @param columns the names of columns or fields
- * @param encoding the character set; empty if the bytes must tell
- * @param lenient whether malformed bytes are replaced and counted
- * @param strict whether a row without text or label is refused; else it is left out and counted
- * @param json whether the file is JSON, not a table; empty if its first character tells
- * @param naIsLabel whether {@code NA}, {@code NaN}, {@code null} and the like are labels, not missing ones
- * @param largest most bytes that a record may have
- * @param markup gives the text of what is HTML, and the very same string if it is none
+ * @param columns the column or field names
+ * @param encoding the charset, or empty to detect it
+ * @param lenient whether to replace malformed bytes and skip malformed records
+ * @param strict whether to reject rows without a text or label instead of skipping them
+ * @param json whether the file is JSON, or empty to detect the format
+ * @param naIsLabel whether {@code NA}, {@code NaN}, {@code null} and similar values are labels rather than missing
+ * @param largest the maximum record size in bytes
+ * @param markup extracts the text from HTML, and returns any other string unchanged
  */
 public record CorpusOptions(
         CsvColumns columns,
@@ -25,7 +25,13 @@ public record CorpusOptions(
         boolean naIsLabel,
         long largest,
         UnaryOperator<String> markup) {
-    /** The usual ones with these columns. */
+    /**
+     * Returns the default options.
+     *
+     * @param columns the column names
+     * @param lenient whether to replace malformed bytes and skip malformed records
+     * @return the options
+     */
     public static CorpusOptions of(CsvColumns columns, boolean lenient) {
         return new CorpusOptions(
                 columns,

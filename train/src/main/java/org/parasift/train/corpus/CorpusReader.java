@@ -28,10 +28,11 @@ import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * Reads labelled data: a table or JSON, packed or not, as {@link org.parasift.train.io} reads it for every verb. With the
- * fields {@code article} and {@code paragraph} it holds articles, its records their paragraphs; else every record is a text
- * of its own. A folder holds one {@code .txt} file an article and {@code labels.csv}, whose every row names a
- * paragraph and, if it has a text, must equal it.
+ * Reads labelled data from a table, JSON, a fastText file, a Label Studio export or a folder. Files may be compressed.
+ *
+ * <p>Records with the fields {@code article} and {@code paragraph} are the paragraphs of articles; all other records
+ * are standalone texts. A folder contains either one subfolder per label, or one {@code .txt} file per article and a
+ * {@code labels.csv} with one row per paragraph. All methods throw {@link InputException} for invalid data.
  */
 public final class CorpusReader {
     private final CorpusOptions options;
@@ -43,7 +44,14 @@ public final class CorpusReader {
         this.options = options;
     }
 
-    /** Reads a folder or a file; {@link InputException} if the data is not as it should be. */
+    /**
+     * Reads a file or folder.
+     *
+     * @param path the file or folder
+     * @param options how to read it
+     * @return the labelled data
+     * @throws IOException if reading fails
+     */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
         CorpusReader reader = new CorpusReader(options);
         if (!Files.isDirectory(path)) {
@@ -52,26 +60,65 @@ public final class CorpusReader {
         return ClassFolders.matches(path) ? reader.classFolders(path) : reader.folder(path);
     }
 
-    /** Reads a file, which messages call {@code name}, to its end and closes it. */
+    /**
+     * Reads a stream to its end and closes it.
+     *
+     * @param file the stream
+     * @param name its name in messages
+     * @param options how to read it
+     * @return the labelled data
+     * @throws IOException if reading fails
+     */
     public static Corpus read(InputStream file, String name, CorpusOptions options) throws IOException {
         return new CorpusReader(options).file(name, file);
     }
 
-    /** Reads a folder or a file by the usual options; {@code lenient} replaces malformed UTF-8 and counts it. */
+    /**
+     * Reads a file or folder with default options.
+     *
+     * @param path the file or folder
+     * @param columns the column names
+     * @param lenient whether to replace malformed bytes and skip malformed records
+     * @return the labelled data
+     * @throws IOException if reading fails
+     */
     public static Corpus read(Path path, CsvColumns columns, boolean lenient) throws IOException {
         return read(path, CorpusOptions.of(columns, lenient));
     }
 
-    /** The same for the bytes of a file, which messages call {@code name}. */
+    /**
+     * Reads the contents of a file with default options.
+     *
+     * @param csv the contents
+     * @param name the file's name in messages
+     * @param columns the column names
+     * @param lenient whether to replace malformed bytes and skip malformed records
+     * @return the labelled data
+     * @throws IOException if reading fails
+     */
     public static Corpus read(byte[] csv, String name, CsvColumns columns, boolean lenient) throws IOException {
         return read(new ByteArrayInputStream(csv), name, CorpusOptions.of(columns, lenient));
     }
 
-    /** Reads a folder of articles with its {@code labels.csv}. */
+    /**
+     * Reads a folder of articles and its {@code labels.csv}.
+     *
+     * @param folder the folder
+     * @return the labelled articles
+     * @throws IOException if reading fails
+     */
     public static Corpus readSeeds(Path folder) throws IOException {
         return new CorpusReader(CorpusOptions.of(CsvColumns.USUAL, false)).folder(folder);
     }
 
+    /**
+     * Reads a file or folder, rejecting malformed records.
+     *
+     * @param file the file or folder
+     * @param columns the column names
+     * @return the labelled data
+     * @throws IOException if reading fails
+     */
     public static Corpus readCsv(Path file, CsvColumns columns) throws IOException {
         return read(file, columns, false);
     }
@@ -151,7 +198,7 @@ public final class CorpusReader {
             rows.forEach((id, own) -> examples.addAll(examples(id, own, articles.get(id))));
             for (String id : articles.keySet()) {
                 if (!rows.containsKey(id)) {
-                    throw new MalformedDataException(0, "no row of article " + id, "one a paragraph");
+                    throw new MalformedDataException(0, "no rows for article " + id, "one per paragraph");
                 }
             }
         } catch (MalformedDataException e) {
@@ -173,7 +220,11 @@ public final class CorpusReader {
             articles.put(id, article);
         }
         if (articles.isEmpty()) {
-            throw new InputException(folder.toString(), 0, "a folder without articles", "*.txt and labels.csv");
+            throw new InputException(
+                    folder.toString(),
+                    0,
+                    "a folder without articles",
+                    "*.txt and labels.csv, or one subfolder per label");
         }
         return articles;
     }
@@ -206,11 +257,11 @@ public final class CorpusReader {
         }
     }
 
-    /** The rows that name the paragraphs of an article, each of them. */
+    /** Matches rows to the paragraphs of an article, which must all have one. */
     private static List<Example> examples(String id, List<Row> rows, @Nullable Article article) {
         if (article == null) {
             throw new MalformedDataException(
-                    rows.get(0).line(), "article " + quote(id), "the name of a .txt file beside it");
+                    rows.get(0).line(), "article " + quote(id), "the name of a .txt file in the same folder");
         }
         int paragraphs = article.paragraphs().size();
         for (Row row : rows) {
@@ -228,8 +279,8 @@ public final class CorpusReader {
         if (rows.size() < paragraphs) {
             throw new MalformedDataException(
                     rows.get(rows.size() - 1).line(),
-                    rows.size() + " rows of article " + id,
-                    paragraphs + ", one a paragraph");
+                    rows.size() + " rows for article " + id,
+                    paragraphs + ", one per paragraph");
         }
         return rows.stream().map(row -> example(row, article)).toList();
     }

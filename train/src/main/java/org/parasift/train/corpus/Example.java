@@ -7,15 +7,15 @@ import java.util.stream.Collectors;
 import org.parasift.text.Article;
 
 /**
- * A labelled paragraph. A text that stands alone is an article of one paragraph.
+ * A labelled paragraph. A standalone text is an article of one paragraph.
  *
  * @param article the whole article, for context
- * @param paragraph index of the paragraph
- * @param label the label; empty only where {@code sure} is {@link Sure#NO}
- * @param kind a finer class; empty if there is none
- * @param sure how sure the label is
- * @param site where the article comes from; empty if unknown
- * @param line the line of the file where the row begins, counted from 1
+ * @param paragraph the paragraph index
+ * @param label the label; may be empty only if {@code sure} is {@link Sure#NO}
+ * @param kind a finer class, or an empty string
+ * @param sure how certain the label is
+ * @param site the article's site, or an empty string
+ * @param line the 1-based line where the row begins, or 0 if it is a whole file
  */
 public record Example(Article article, int paragraph, String label, String kind, Sure sure, String site, long line) {
     public Example {
@@ -27,33 +27,34 @@ public record Example(Article article, int paragraph, String label, String kind,
         }
     }
 
-    /** The same paragraph with another label. */
+    /** Returns a copy with another label, kind and certainty. */
     public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
         boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
         return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line);
     }
 
-    /** The same from another site. */
+    /** Returns a copy with another site. */
     public Example at(String otherSite) {
         return new Example(article, paragraph, label, kind, sure, otherSite, line);
     }
 
-    /** The same paragraph of another form of the article. */
+    /** Returns a copy that refers to another version of the article. */
     public Example in(Article other) {
         return new Example(other, paragraph, label, kind, sure, site, line);
     }
 
-    /** Rows by the ids of their articles, in the order of the rows. */
+    /** Groups rows by article ID, preserving their order. */
     public static Map<String, List<Example>> byArticle(List<Example> rows) {
         return rows.stream()
                 .collect(Collectors.groupingBy(row -> row.article().id(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Whether it is trained on and scored. */
+    /** Returns whether this row is trained on and scored. */
     public boolean counts() {
         return sure != Sure.NO;
     }
 
+    /** Returns the paragraph's text. */
     public String text() {
         return article.text(paragraph);
     }

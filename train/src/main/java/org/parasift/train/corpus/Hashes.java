@@ -6,16 +6,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Names what was read, so that it can be recognised. */
+/** SHA-256 hashes that identify input data. */
 public final class Hashes {
     private Hashes() {}
 
-    /** SHA-256, in hexadecimal digits. */
+    /** Returns the hash in hexadecimal. */
     public static String sha256(byte[] bytes) {
         return HexFormat.of().formatHex(digest(bytes));
     }
 
-    /** SHA-256. */
+    /** Returns the hash as bytes. */
     public static byte[] digest(byte[] bytes) {
         return sha256().digest(bytes);
     }

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Labels that differ in letter case, blanks, hyphens or underscores alone are one: {@code On topic} and {@code on-topic}.
- * Signs at the ends and between digits are part of a label: {@code -1}, {@code B-}, {@code 1-2}. {@code 1.0} is {@code 1},
- * as pandas writes numbers of a column with gaps.
+ * Merges labels that differ only in case, spaces, hyphens or underscores, such as {@code On topic} and {@code
+ * on-topic}. Signs at either end or between digits are significant ({@code -1}, {@code B-}, {@code 1-2}). {@code 1.0}
+ * equals {@code 1}, because pandas writes integer columns with gaps as floats.
  */
 final class LabelSpellings {
     /** Labels whose spelling other parts of the program know. */

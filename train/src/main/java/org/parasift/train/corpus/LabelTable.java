@@ -16,11 +16,11 @@ import org.parasift.train.io.Field;
 import org.parasift.train.io.MalformedDataException;
 
 /**
- * Labels without text: a CSV file with the columns article, paragraph, label, kind, sure, whose rows name paragraphs of
- * articles that stand elsewhere.
+ * Labels stored apart from their texts: a CSV file with the columns {@code article}, {@code paragraph}, {@code label},
+ * {@code kind} and {@code sure}.
  *
- * @param rows in the order of the file
- * @param hash SHA-256 of the file
+ * @param rows the rows, in file order
+ * @param hash the file's SHA-256 hash
  */
 public record LabelTable(List<Row> rows, String hash) {
     private static final Map<Field, String> COLUMNS = new EnumMap<>(Map.of(
@@ -30,14 +30,14 @@ public record LabelTable(List<Row> rows, String hash) {
             Field.KIND, "kind",
             Field.SURE, "sure"));
 
-    /** One label. The line counts from 1; the rest is as in {@link Example}. */
+    /** One label; the components match those of {@link Example}. */
     public record Row(String article, int paragraph, String label, String kind, Sure sure, long line) {}
 
     public LabelTable {
         rows = List.copyOf(rows);
     }
 
-    /** Reads a file; {@link InputException} if a column is missing, a value wrong, or a paragraph there twice. */
+    /** Reads a file. Throws {@link InputException} for a missing column, invalid value or repeated paragraph. */
     public static LabelTable read(Path file) throws IOException {
         List<Row> rows = new ArrayList<>();
         Set<String> seen = new HashSet<>();

@@ -22,9 +22,8 @@ import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
 
 /**
- * The labelled rows of a table or of JSON, checked. Rows that teach nothing are left out and counted: those without text and,
- * if they are texts of their own, those without a label; a paragraph without one stays as context of its neighbours. A strict
- * reader refuses them.
+ * Reads and validates the labelled rows of a file. Rows without a text or label are skipped and reported, or rejected
+ * in strict mode. An unlabelled paragraph is kept as context.
  */
 final class LabelledRows {
     /** A row; {@code text} is empty if it stands elsewhere. A text of its own is an article with a number for a name. */

@@ -7,25 +7,28 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The units that statistical bounds and tests take for independent. Paragraphs of one article resemble each other, and so do
- * articles of one site, so a unit is a site if the data names two or more, else an article. Copies of a story are in one unit.
+ * The groups of rows that confidence bounds and tests treat as independent: sites if the data names at least two,
+ * otherwise articles. Near-duplicate articles share a unit.
  *
- * @param name what a unit is, as text: {@code "site"}, {@code "article"} or {@code "text"}
- * @param unitOf the number of each article's unit, by the article's id
+ * @param name {@code "site"}, {@code "article"} or {@code "text"}
+ * @param unitOf the unit number of each article, by article ID
  */
 public record SamplingUnits(String name, Map<String, Integer> unitOf) {
     public SamplingUnits {
         unitOf = Map.copyOf(unitOf);
     }
 
+    /** Groups a corpus by site if possible, otherwise by article. */
     public static SamplingUnits of(Corpus corpus) {
         return of(corpus, true);
     }
 
     /**
-     * The units of a corpus.
+     * Groups a corpus into units.
      *
-     * @param sites whether they may be sites; if not, what follows holds for further articles of these sites only
+     * @param corpus the labelled data
+     * @param sites whether to group by site; if false, results apply only to new articles from the same sites
+     * @return the units
      */
     public static SamplingUnits of(Corpus corpus, boolean sites) {
         int[] story = corpus.plain() ? Clusters.of(corpus.articles(), true) : Split.stories(corpus);
@@ -40,7 +43,7 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
         return new SamplingUnits(bySite ? "site" : corpus.plain() ? "text" : "article", unitOf);
     }
 
-    /** Every article a unit of its own. */
+    /** Makes each article its own unit. */
     public static SamplingUnits articles(List<Example> rows) {
         Map<String, Integer> unitOf = new HashMap<>();
         for (Example row : rows) {
@@ -49,7 +52,7 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
         return new SamplingUnits("article", unitOf);
     }
 
-    /** The number of the unit that a row belongs to. */
+    /** Returns the number of a row's unit. */
     public int of(Example row) {
         Integer unit = unitOf.get(row.article().id());
         if (unit == null) {
@@ -58,7 +61,7 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
         return unit;
     }
 
-    /** How many units some rows come from. */
+    /** Returns the number of distinct units among these rows. */
     public int count(List<Example> rows) {
         return (int) rows.stream().map(this::of).distinct().count();
     }

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 import org.parasift.text.Article;
 
 /**
- * MinHash sketches of the articles that a model was trained on. They are stored in its manifest, so that an evaluation can leave
- * these articles out. A sketch is the {@value #SIZE} smallest hashes of an article's shingles (bottom-k); the text cannot be
- * reconstructed from it. Two articles are near-copies if they share half of the hashes that both sketches cover. As text, a
- * line has the name of an article and its hashes; {@link #parse} and {@link #toString} are inverse.
+ * MinHash sketches of a model's training articles, stored in its manifest so that evaluations can exclude them.
+ *
+ * <p>A sketch is the {@value #SIZE} smallest shingle hashes of an article; the text cannot be reconstructed from it.
+ * Two articles are near-duplicates if they share half of the hashes that both sketches cover. {@link #toString} writes
+ * one line per article, and {@link #parse} reads them back.
  */
 public final class Sketches {
     private static final int SIZE = 16;
@@ -29,14 +30,14 @@ public final class Sketches {
         this.sketches = sketches;
     }
 
-    /** Of articles; their names must differ. */
+    /** Sketches articles, which must have distinct IDs. */
     public static Sketches of(List<Article> articles) {
         TreeMap<String, int[]> sketches = new TreeMap<>();
         articles.forEach(article -> sketches.put(article.id(), sketch(article)));
         return new Sketches(sketches);
     }
 
-    /** The names of the articles, among {@code articles}, that are near-copies of one of these, in their order. */
+    /** Returns the IDs of the given articles that are near-duplicates of a sketched one, in order. */
     public List<String> copies(List<Article> articles) {
         Map<Integer, List<int[]>> byHash = new HashMap<>();
         for (int[] known : sketches.values()) {
@@ -91,7 +92,7 @@ public final class Sketches {
         return smaller > 0 && 2 * common >= smaller && common >= Math.min(ENOUGH, Math.min(a.length, b.length));
     }
 
-    /** Reads what {@link #toString} wrote; {@link IllegalArgumentException} names a line that is no sketch. */
+    /** Parses the output of {@link #toString}. Throws {@link IllegalArgumentException} for a malformed line. */
     public static Sketches parse(String text) {
         TreeMap<String, int[]> sketches = new TreeMap<>();
         for (String line : text.lines().toList()) {

@@ -15,13 +15,12 @@ import java.util.stream.Stream;
 import org.parasift.text.Article;
 
 /**
- * A corpus cut into parts; each part is tested once with a model trained on the others. Parts never share an article,
- * nor two articles with common sentences (but for what recurs, see {@link #withinSite}), and {@link #bySite} no site: otherwise
- * a model would be tested on text that it has seen. Deterministic: the same corpus and seed give the same parts.
+ * Cross-validation folds. An article and its near-duplicates always share a fold, so a model is never tested on text
+ * that it was trained on. The same corpus and seed give the same folds.
  *
- * @param name what is held out, as text for reports: {@code "article"}, {@code "site"} or {@code "text"}
- * @param parts the rows that count, each in exactly one part, in the order of the corpus
- * @param groups how many groups were dealt out; as many as parts when each part is one group
+ * @param name the unit that is held out: {@code "article"}, {@code "site"} or {@code "text"}
+ * @param parts the counted rows of each fold, in corpus order
+ * @param groups the number of groups that were distributed over the folds
  */
 public record Split(String name, List<List<Example>> parts, int groups) {
     /** Up to so many groups each is a part of its own. */
@@ -36,19 +35,20 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         parts = parts.stream().map(List::copyOf).toList();
     }
 
-    /** The usual folds: {@link #byArticle} for articles, {@link #byText} for texts of their own. */
+    /** Returns the default folds: {@link #byArticle} for articles and {@link #byText} for standalone texts. */
     public static Split of(Corpus corpus, long seed) {
         return corpus.plain() ? byText(corpus, FOLDS, seed) : byArticle(corpus, seed);
     }
 
-    /** By near-duplicate cluster of articles: leave one out if there are few, else grouped folds of equal size. */
+    /** Splits by near-duplicate cluster into up to ten folds of similar size. */
     public static Split byArticle(Corpus corpus, long seed) {
         return grouped("article", corpus, Clusters.of(corpus.articles(), false), seed);
     }
 
     /**
-     * The same for articles of one site, where a footer that stands under {@value #RECURS} of them or more ties none
-     * together: otherwise all would be one group. An article that is mostly such lines has copies, and counts as a whole.
+     * Splits like {@link #byArticle}, but ignores lines that appear in {@value #RECURS} or more articles, since a
+     * shared footer would put a whole site in one fold. Articles that consist mostly of such lines are compared in
+     * full.
      */
     public static Split withinSite(Corpus corpus, long seed) {
         return grouped("article", corpus, stories(corpus), seed);
@@ -80,8 +80,8 @@ public record Split(String name, List<List<Example>> parts, int groups) {
     }
 
     /**
-     * By site, which shows how good a model is on sites that it has not seen. Sites that share near-duplicate articles stay together; an
-     * article whose site is unknown is a site of its own.
+     * Splits by site, to measure performance on unseen sites. Sites that share near-duplicate articles stay together,
+     * and an article without a site counts as its own site.
      */
     public static Split bySite(Corpus corpus, long seed) {
         return grouped("site", corpus, sites(corpus, Clusters.of(corpus.articles(), false)), seed);
@@ -103,7 +103,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return sites.first();
     }
 
-    /** Texts of their own in {@code folds} stratified parts; equal and near-equal texts stay together. */
+    /** Splits standalone texts into stratified folds, keeping near-duplicates together. */
     public static Split byText(Corpus corpus, int folds, long seed) {
         int[] cluster = Clusters.of(corpus.articles(), true);
         Map<Integer, List<Example>> groups = groups(corpus, cluster);
@@ -117,7 +117,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return new Split("text", deal(corpus, byLabel.values(), Math.min(folds, groups.size())), groups.size());
     }
 
-    /** Articles that share text with others, cluster by cluster, in the order of the corpus. */
+    /** Returns the clusters of articles that share text, in corpus order. */
     public static List<List<Article>> nearDuplicates(Corpus corpus) {
         int[] cluster = Clusters.of(corpus.articles(), corpus.plain());
         TreeMap<Integer, List<Article>> members = new TreeMap<>();
@@ -131,16 +131,17 @@ public record Split(String name, List<List<Example>> parts, int groups) {
                 .toList();
     }
 
+    /** Returns the number of folds. */
     public int folds() {
         return parts.size();
     }
 
-    /** The rows tested in fold {@code fold}. */
+    /** Returns the test rows of a fold. */
     public List<Example> test(int fold) {
         return parts.get(fold);
     }
 
-    /** The rows trained on in fold {@code fold}: all others. */
+    /** Returns the training rows of a fold: those of all other folds. */
     public List<Example> train(int fold) {
         List<Example> train = new ArrayList<>();
         for (int p = 0; p < parts.size(); p++) {

@@ -13,10 +13,10 @@ import org.parasift.train.io.Field;
 import org.parasift.train.io.MalformedDataException;
 
 /**
- * What whole articles are about: a CSV file with the columns article and subject.
+ * Article topics: a CSV file with the columns "article" and "subject".
  *
- * @param subjects by the article's id, in the order of the file
- * @param hash SHA-256 of the file
+ * @param subjects the topics by article ID, in file order
+ * @param hash the file's SHA-256 hash
  */
 public record SubjectTable(Map<String, String> subjects, String hash) {
     private static final Map<Field, String> COLUMNS =
@@ -26,7 +26,7 @@ public record SubjectTable(Map<String, String> subjects, String hash) {
         subjects = Collections.unmodifiableMap(new LinkedHashMap<>(subjects));
     }
 
-    /** Reads a file; {@link InputException} if a subject is not known, or an article there twice. */
+    /** Reads a file. Throws {@link InputException} for an unknown topic or repeated article. */
     public static SubjectTable read(Path file, List<String> known) throws IOException {
         Map<String, String> subjects = new LinkedHashMap<>();
         String hash = CsvTable.read(file, COLUMNS, record -> {

@@ -1,11 +1,11 @@
 package org.parasift.train.corpus;
 
-/** How sure the label of a row is. The project's own data is model-labelled: its readers are language models. */
+/** How certain a row's label is. */
 public enum Sure {
-    /** Careful readers agree. */
+    /** The label is unambiguous. */
     YES,
-    /** The paragraph mixes labels; it has that of the larger half of its words. */
+    /** The paragraph mixes classes and has the label of the majority of its words. */
     MIXED,
-    /** Careful readers differ: context for its neighbours, but neither trained on nor scored. */
+    /** The label is disputed. The row provides context but is not trained on or scored. */
     NO
 }

@@ -11,16 +11,16 @@ import org.parasift.train.io.Suggestion;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * Text out of bytes, strictly: bytes that are not UTF-8, and NUL, are an error with their offset, never a silent question
- * mark. A byte order mark is skipped. The lenient way puts U+FFFD in their place and counts.
+ * Decodes UTF-8 and skips a byte order mark. Malformed bytes and NUL cause an {@link InputException} with their offset;
+ * in lenient mode they are replaced with U+FFFD and counted.
  */
 public final class Utf8 {
     private Utf8() {}
 
-    /** A text without a byte order mark, and how many malformed sequences and NUL chars of it were replaced. */
+    /** A decoded text and the number of replacements in it. */
     public record Decoded(String text, long replaced) {}
 
-    /** Reads a file; {@link InputException} if there is none, or if it is not UTF-8 and {@code lenient} is false. */
+    /** Reads and decodes a file. */
     public static Decoded read(Path file, boolean lenient) throws IOException {
         return decode(bytes(file), file.toString(), lenient);
     }
@@ -47,7 +47,7 @@ public final class Utf8 {
         }
     }
 
-    /** Decodes bytes that messages call {@code name}; {@link InputException} names what is malformed. */
+    /** Decodes bytes; {@code name} identifies them in messages. */
     public static Decoded decode(byte[] bytes, String name, boolean lenient) {
         int start = EncodedInput.begins(bytes, 0xEF, 0xBB, 0xBF) ? 3 : 0;
         TextDecoder decoder = new TextDecoder(false, lenient);

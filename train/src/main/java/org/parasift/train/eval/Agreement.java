@@ -12,12 +12,12 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SamplingUnits;
 
 /**
- * How far two people agree who have labelled the same paragraphs.
+ * The agreement between two sets of labels for the same paragraphs.
  *
- * @param articles of which both have labelled something
- * @param sure of the paragraphs that both are sure of
- * @param all of all that both have given a label; the same where nobody is unsure
- * @param differing the paragraphs with two labels or two kinds, in the order of the first file
+ * @param articles the number of articles labelled in both
+ * @param sure the agreement on paragraphs that neither marks as unsure
+ * @param all the agreement on all paragraphs labelled in both
+ * @param differing the paragraphs whose labels or kinds differ, in the order of the first set
  */
 public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differing) {
     private static final int ROUNDS = 2000;
@@ -29,19 +29,19 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
         differing = List.copyOf(differing);
     }
 
-    /** A paragraph as both have labelled it. */
+    /** The two labelled versions of a paragraph. */
     public record Pair(Example first, Example second) {
-        /** Whether both are sure. */
+        /** Returns whether neither is marked as unsure. */
         public boolean isSure() {
             return first.counts() && second.counts();
         }
 
-        /** Whether both gave the same label. */
+        /** Returns whether the labels match. */
         public boolean isEqual() {
             return first.label().equals(second.label());
         }
 
-        /** Whether both named a kind, and not the same. */
+        /** Returns whether both have a kind and the kinds differ. */
         public boolean hasTwoKinds() {
             return !first.kind().isEmpty()
                     && !second.kind().isEmpty()
@@ -50,21 +50,23 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
     }
 
     /**
-     * Cohen's kappa: the share of equal labels, against what two people would reach who give their labels by chance, each as
-     * often as here. 1 is full agreement, 0 that of chance.
+     * Cohen's kappa: 1 for full agreement and 0 for chance agreement.
      *
-     * @param paragraphs that were compared
-     * @param equal those with the same label
-     * @param value empty if all labels are the same one, of which chance explains everything
-     * @param interval 95 %, by a bootstrap over articles; of fewer than five 0 to 1
+     * @param paragraphs the number of paragraphs compared
+     * @param equal the number with matching labels
+     * @param value kappa, or empty if only one label occurs
+     * @param interval the 95% bootstrap interval by article; unknown for fewer than five articles
      */
     public record Kappa(int paragraphs, int equal, Optional<Double> value, Scores.Interval interval) {}
 
     /**
-     * Compares the labels of two files.
+     * Compares two sets of labels.
      *
-     * @param seed of the bootstrap
-     * @throws InputException if no paragraph stands in both, or its text differs
+     * @param first the first set
+     * @param second the second set
+     * @param seed the random seed of the bootstrap
+     * @return the agreement
+     * @throws InputException if the sets share no labelled paragraph, or a paragraph's text differs
      */
     public static Agreement of(Corpus first, Corpus second, long seed) {
         Corpus other = second.spelledLike(first.labels());
@@ -79,8 +81,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                     throw new InputException(
                             other.file(),
                             pair.line(),
-                            "paragraph " + pair.paragraph() + " of article " + id + " is another one",
-                            "that of " + first.file() + ":" + row.line() + ", " + InputException.quote(row.text()));
+                            "paragraph " + pair.paragraph() + " of article " + id + " differs",
+                            "the text of " + first.file() + ":" + row.line() + ", " + InputException.quote(row.text()));
                 }
                 if (others.containsKey(id)
                         && !row.label().isEmpty()
@@ -91,7 +93,10 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
         });
         if (pairs.isEmpty()) {
             throw new InputException(
-                    other.file(), 0, "no paragraph that " + first.file() + " has labelled too", "articles of both");
+                    other.file(),
+                    0,
+                    "no labelled paragraph in common with " + first.file(),
+                    "the same articles in both");
         }
         SamplingUnits units =
                 SamplingUnits.articles(pairs.stream().map(Pair::first).toList());

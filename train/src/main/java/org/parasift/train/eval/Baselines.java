@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import org.parasift.train.corpus.Example;
 
 /**
- * Rules that need no training. They know two answers, spam or not, so they are asked only where the labels are
- * {@code spam} and one other; for any other set of labels the baseline is the label that most rows have.
+ * Rules that detect spam without training. They apply when the labels are {@code spam} and one other; for other label
+ * sets, the baseline predicts the most frequent label.
  */
 public enum Baselines {
-    /** Spam is what is under 110 characters, does not end like a sentence and is not the first paragraph. */
+    /** Flags paragraphs after the first that have under 110 characters and do not end like a sentence. */
     TWO_LINE_RULE("two-line rule") {
         @Override
         boolean isSpam(String text, int paragraph) {
@@ -23,14 +23,14 @@ public enum Baselines {
                     && !endsLikeSentence(text);
         }
     },
-    /** C4's filter of lines: spam is what does not end with a terminal mark, or has under five words. */
+    /** Flags paragraphs that lack terminal punctuation or have under five words, as the C4 corpus does. */
     C4_LINE_FILTER("C4 line filter") {
         @Override
         boolean isSpam(String text, int paragraph) {
             return ".!?\"”".indexOf(text.charAt(text.length() - 1)) < 0 || !hasWords(5, text);
         }
     },
-    /** Spam is what has under twelve words. */
+    /** Flags paragraphs with under twelve words. */
     UNDER_12_WORDS("under 12 words") {
         @Override
         boolean isSpam(String text, int paragraph) {
@@ -47,19 +47,19 @@ public enum Baselines {
         this.title = title;
     }
 
-    /** Its name in reports. */
+    /** Returns the name used in reports. */
     public String title() {
         return title;
     }
 
-    /** Whether the rule takes a row for spam. */
+    /** Returns whether this rule classifies a row as spam. */
     public boolean isSpam(Example example) {
         return isSpam(example.text(), example.paragraph());
     }
 
     abstract boolean isSpam(String text, int paragraph);
 
-    /** What every applicable rule says of the same rows, by the rule's name. */
+    /** Returns the predictions of each applicable baseline, by name. */
     public static Map<String, List<Prediction>> predictions(List<String> labels, List<Example> rows) {
         Map<String, List<Prediction>> all = new TreeMap<>();
         if (labels.size() == 2 && labels.contains(SPAM)) {

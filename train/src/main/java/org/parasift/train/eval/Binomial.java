@@ -1,13 +1,12 @@
 package org.parasift.train.eval;
 
-/**
- * The binomial distribution and exact bounds for a share (Clopper and Pearson, The use of confidence or fiducial limits,
- * 1934). The bounds hold for rows that are drawn independently; paragraphs of one article are not quite.
- */
+/** The binomial distribution, with exact Clopper-Pearson bounds for independent trials. */
 public final class Binomial {
     private Binomial() {}
 
-    /** The probability of at most {@code hits} hits in {@code trials} trials of probability {@code p}. */
+    /**
+     * Returns the probability of at most {@code hits} successes in {@code trials} trials with probability {@code p}.
+     */
     public static double atMost(long hits, long trials, double p) {
         if (hits < 0 || trials < 0 || !(p >= 0 && p <= 1)) {
             throw new IllegalArgumentException(hits + " hits in " + trials + " trials of probability " + p);
@@ -29,12 +28,12 @@ public final class Binomial {
         return Math.min(1, sum);
     }
 
-    /** The share that is exceeded with {@code confidence}, given so many hits: 0 where there are none. */
+    /** Returns the one-sided lower confidence bound of the success probability; 0 if there are no hits. */
     public static double lowerBound(long hits, long trials, double confidence) {
         return 1 - upperBound(trials - hits, trials, confidence);
     }
 
-    /** The share that is not exceeded with {@code confidence}, given so many hits: 1 where all hit. */
+    /** Returns the one-sided upper confidence bound of the success probability; 1 if all trials are hits. */
     public static double upperBound(long hits, long trials, double confidence) {
         if (hits >= trials) {
             return 1;
@@ -45,7 +44,7 @@ public final class Binomial {
         return hits < misses ? solve(hits, trials, 1 - confidence) : 1 - solve(misses - 1, trials, confidence);
     }
 
-    /** The fewest trials that show a share with {@code confidence} if all of them hit. */
+    /** Returns how many trials without a failure give a lower bound of at least {@code share}. */
     public static long trialsWithoutMiss(double share, double confidence) {
         if (!(share > 0 && share < 1 && confidence > 0 && confidence < 1)) {
             throw new IllegalArgumentException("share " + share + " with confidence " + confidence);
@@ -54,8 +53,7 @@ public final class Binomial {
     }
 
     /**
-     * McNemar's exact test: the probability that of {@code onlyA + onlyB} rows which only one of two gets right, chance
-     * divides them as unequally as this or more so.
+     * Returns the two-sided p-value of McNemar's exact test, given how many rows only one model classifies correctly.
      */
     public static double mcNemar(long onlyA, long onlyB) {
         return Math.min(1, 2 * atMost(Math.min(onlyA, onlyB), onlyA + onlyB, 0.5));

@@ -7,9 +7,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The curves of predictions: precision and recall with their bootstrap band, reliability, and how often each probability occurs.
- * Of two labels with {@code spam} among them they are those of P(spam). Of others, precision and recall count each row's
- * probability of each label (micro-average), and calibration takes that of the label given.
+ * Computes the precision-recall curve, reliability diagram and histogram of predictions. For {@code spam} and one other
+ * label, they describe P(spam). For other label sets, precision and recall are micro-averaged, and calibration uses the
+ * probability of the predicted label.
  */
 public final class Chances {
     /** The band is computed at so many equal steps of recall. */
@@ -28,17 +28,13 @@ public final class Chances {
     /** A probability, whether its label was right, and the number of the article. */
     private record Chance(double probability, boolean hit, int article) {}
 
-    /**
-     * Precision and recall from a threshold on.
-     *
-     * @param threshold the least probability that counts as yes
-     */
+    /** The recall and precision when probabilities of at least {@code threshold} count as positive. */
     public record Point(double threshold, double recall, double precision) {}
 
-    /** Where the curve lies at a recall in 95 % of the bootstrap rounds. */
+    /** The 95% bootstrap interval of precision at one recall. */
     public record Band(double recall, double low, double high) {}
 
-    /** Rows of about the same probability: the mean of their probabilities, and how many and what share of them came true. */
+    /** A range of probabilities, with their mean and the fraction and number of positive rows. */
     public record Bin(double low, double high, double mean, double share, long hits, long rows) {}
 
     private Chances(PredictionTable rows, List<Chance> pairs, List<Chance> given) {
@@ -47,7 +43,7 @@ public final class Chances {
         this.given = given;
     }
 
-    /** Of predictions, whose probabilities stand in the order of the labels. */
+    /** Collects predictions whose probabilities are in the order of {@code labels}. */
     public static Chances of(List<String> labels, List<Prediction> predictions) {
         PredictionTable rows = new PredictionTable(labels, predictions);
         List<Chance> pairs = new ArrayList<>();
@@ -67,17 +63,17 @@ public final class Chances {
         return new Chances(rows, pairs, given);
     }
 
-    /** Whether these are probabilities of spam. */
+    /** Returns whether the curves describe P(spam). */
     public boolean ofSpam() {
         return rows.spam >= 0;
     }
 
-    /** The share of what is true: the precision of saying yes to all. */
+    /** Returns the fraction of positive rows. */
     public double prevalence() {
         return pairs.isEmpty() ? 0 : (double) pairs.stream().filter(Chance::hit).count() / pairs.size();
     }
 
-    /** The curve, recall ascending, a point for each probability that occurs. */
+    /** Returns one point per distinct probability, by ascending recall. */
     public List<Point> precisionRecall() {
         double all = pairs.stream().filter(Chance::hit).count();
         List<Point> points = new ArrayList<>();
@@ -92,7 +88,7 @@ public final class Chances {
         return points;
     }
 
-    /** Where 95 % of the curves of articles drawn with replacement lie. */
+    /** Returns the curve's 95% confidence band, bootstrapped by article. */
     public List<Band> band(long seed) {
         int rounds = (int) Math.max(50, Math.min(ROUNDS, WORK / Math.max(1, pairs.size())));
         Bootstrap bootstrap = new Bootstrap(rows.articles, rounds, seed, this::precisionAt);
@@ -125,7 +121,7 @@ public final class Chances {
         return precision;
     }
 
-    /** The reliability diagram: ten bins of equal width; empty ones are left out. */
+    /** Returns the non-empty bins among ten of equal width. */
     public List<Bin> reliability() {
         List<Bin> bins = new ArrayList<>();
         given.stream()
@@ -144,7 +140,7 @@ public final class Chances {
         return Math.min(bins - 1, (int) (chance.probability * bins));
     }
 
-    /** How many rows of each bin of equal width came true, and how many did not. */
+    /** Counts the positive and negative rows in bins of equal width. */
     public long[][] histogram(int bins) {
         long[][] counts = new long[2][bins];
         for (Chance chance : given) {

@@ -6,21 +6,23 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 
 /**
- * How many labelled rows a policy drops, gives to review and keeps, and how many of them are spam. For spam and one other label.
+ * Counts the decisions of a policy on rows labelled {@code spam} or one other label.
  *
- * @param dropped rows dropped
- * @param droppedSpam spam among them
- * @param reviewed rows to be reviewed
- * @param reviewedSpam spam among them
- * @param spam all rows that are spam
- * @param rest all rows that are not
+ * @param dropped the number of dropped rows
+ * @param droppedSpam the number of those that are spam
+ * @param reviewed the number of rows marked for review
+ * @param reviewedSpam the number of those that are spam
+ * @param spam the total number of spam rows
+ * @param rest the total number of other rows
  */
 public record Decisions(long dropped, long droppedSpam, long reviewed, long reviewedSpam, long spam, long rest) {
     /**
-     * Counts predictions.
+     * Applies a policy to predictions.
      *
-     * @param labels in the order of the probabilities
-     * @return empty if there are other labels than the one that is dropped and one more
+     * @param labels the labels, in the order of the probabilities
+     * @param predictions the predictions
+     * @param policy the thresholds
+     * @return the counts, or empty unless the labels are the policy's drop label and one other
      */
     public static Optional<Decisions> of(List<String> labels, List<Prediction> predictions, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
@@ -44,7 +46,7 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
                 kept[0] + reviewed[0] + dropped[0]));
     }
 
-    /** Rows with a decision. */
+    /** Returns the number of rows with a decision. */
     public long rows(Decision decision) {
         return switch (decision) {
             case KEEP -> spam + rest - reviewed - dropped;
@@ -53,7 +55,7 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
         };
     }
 
-    /** Spam among the rows with a decision. */
+    /** Returns the number of spam rows with a decision. */
     public long spam(Decision decision) {
         return switch (decision) {
             case KEEP -> spam - reviewedSpam - droppedSpam;
@@ -62,27 +64,27 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
         };
     }
 
-    /** Share of the rows that are not spam which are not dropped; 1 if there are none. */
+    /** Returns the on-topic recall: the fraction of non-spam rows that are not dropped, or 1 if there are none. */
     public double kept() {
         return rest == 0 ? 1 : 1 - (double) (dropped - droppedSpam) / rest;
     }
 
-    /** Share of spam that is dropped. */
+    /** Returns the fraction of spam that is dropped. */
     public double recall() {
         return ConfusionMatrix.ratio(droppedSpam, spam);
     }
 
-    /** Share of the dropped rows that are spam; 1 if nothing is dropped. */
+    /** Returns the fraction of dropped rows that are spam, or 1 if nothing is dropped. */
     public double precision() {
         return dropped == 0 ? 1 : (double) droppedSpam / dropped;
     }
 
-    /** Harmonic mean of precision and recall. */
+    /** Returns the harmonic mean of spam precision and recall. */
     public double f1() {
         return ConfusionMatrix.ratio(2 * droppedSpam, dropped + spam);
     }
 
-    /** Share of all rows that is to be reviewed. */
+    /** Returns the fraction of rows marked for review. */
     public double reviewedShare() {
         return ConfusionMatrix.ratio(reviewed, spam + rest);
     }

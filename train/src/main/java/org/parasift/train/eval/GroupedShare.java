@@ -3,15 +3,18 @@ package org.parasift.train.eval;
 import java.util.Arrays;
 
 /**
- * A lower confidence bound for a share of rows that are sampled in groups, as paragraphs are by the article.
+ * A lower confidence bound for a proportion of rows that are sampled in groups, such as paragraphs in articles.
  *
- * <p>All rows of a group may hit or miss together, so exact bounds for independent rows are too high. Here each group is a
- * bet against the null hypothesis that the share is no greater than {@code s}: a group with {@code hits} of {@code rows} multiplies
- * the stake by {@code 1 + part * (hits - s * rows) / (s * most)}, where {@code most} is the size of the largest group. If
- * the hypothesis is true the stake does not grow on average, so it grows twentyfold with a probability of at most 5 %, however
- * many groups there are, of whatever size, and whatever rows of a group have in common (Waudby-Smith and Ramdas, Estimating
- * means of bounded random variables by betting, 2024). Most of the stake is bet in full, which is best where hardly any row
- * misses, the rest in smaller parts, which survive groups that miss as a whole. Groups of one row each get the exact bound.
+ * <p>All rows of a group may fail together, so binomial bounds are too high. Instead, each group is a bet against the
+ * hypothesis that the proportion is at most {@code s}: it multiplies a stake by {@code 1 + part * (hits - s * rows) / (s *
+ * scale)}. Under the hypothesis, the stake grows twentyfold with probability at most 5% (Waudby-Smith and Ramdas, Estimating
+ * means of bounded random variables by betting, 2024). Most of the stake is bet in full, which is best when errors are rare;
+ * the smaller bets survive groups that fail entirely. Single rows get the exact binomial bound.
+ *
+ * <p>The proof requires {@code scale} to be the largest possible group, which no sample reveals; and the largest observed
+ * group lets one long article double the data needed. The scale is therefore the mean group size weighted by squared size:
+ * the expected size of a failing group if the risk grows with the square of the size. This is exact for equal sizes, and
+ * {@code GroupedShareTest} simulates unequal ones. Weighting by size alone (Kish) fails that simulation.
  */
 final class GroupedShare {
     /** The part of each stake that is bet, and the stakes, which sum to 1. */
@@ -21,7 +24,7 @@ final class GroupedShare {
 
     private final double[] hits;
     private final double[] rows;
-    private final double most;
+    private final double scale;
     private final double confidence;
 
     /** Whether each group is one row that hits or misses. */
@@ -36,22 +39,37 @@ final class GroupedShare {
     GroupedShare(double[] hits, double[] rows, double confidence) {
         this.hits = hits;
         this.rows = rows;
-        this.most = Arrays.stream(rows).max().orElse(0);
+        this.scale = scale(rows);
         this.confidence = confidence;
-        this.single = most <= 1 && Arrays.stream(hits).allMatch(hit -> hit == Math.rint(hit));
+        this.single = scale <= 1 && Arrays.stream(hits).allMatch(hit -> hit == Math.rint(hit));
     }
 
-    /** Whether the share is shown to be {@code share} or more. */
+    private static double scale(double[] rows) {
+        double squares = 0;
+        double cubes = 0;
+        for (double size : rows) {
+            squares += size * size;
+            cubes += size * size * size;
+        }
+        return squares == 0 ? 1 : cubes / squares;
+    }
+
+    /** Approximates how far the bound lies below the observed proportion if errors are rare. */
+    double margin() {
+        return -Math.log(1 - confidence) * scale / Arrays.stream(rows).sum();
+    }
+
+    /** Returns whether the lower bound is at least {@code share}. */
     boolean isAtLeast(double share) {
         return single ? lower() >= share : stake(share) >= 1 / (1 - confidence);
     }
 
-    /** Whether groups of these sizes could show a share at all, if no row missed. */
+    /** Returns whether groups of these sizes could reach this bound if they had no errors. */
     boolean couldShow(double share) {
         return new GroupedShare(rows, rows, confidence).isAtLeast(share);
     }
 
-    /** The greatest share that is shown. */
+    /** Returns the lower bound. */
     double lower() {
         if (single) {
             long all = Math.round(Arrays.stream(rows).sum());
@@ -72,27 +90,26 @@ final class GroupedShare {
         return shown;
     }
 
-    /** How many groups like these show a share if no row misses. */
+    /** Returns how many error-free groups like these, empty ones included, reach this bound. */
     long needed(double share) {
+        double total = Arrays.stream(rows).sum();
         if (single) {
-            return Binomial.trialsWithoutMiss(share, confidence);
+            long trials = Binomial.trialsWithoutMiss(share, confidence);
+            return total == 0 ? trials : (long) Math.ceil(trials * rows.length / total);
         }
-        double growth = 0;
-        int groups = 0;
-        for (double size : rows) {
-            growth += Math.log1p(size * (1 - share) / (share * most));
-            groups += size > 0 ? 1 : 0;
-        }
-        return (long) Math.ceil(Math.log(1 / (STAKE[0] * (1 - confidence))) / (growth / groups));
+        double growth = Arrays.stream(rows)
+                .map(size -> Math.log1p(size * (1 - share) / (share * scale)))
+                .sum();
+        return (long) Math.ceil(Math.log(1 / (STAKE[0] * (1 - confidence))) / (growth / rows.length));
     }
 
-    /** What has become of a stake of 1. */
+    /** Returns the final value of a stake of 1. */
     private double stake(double share) {
         double sum = 0;
         for (int bet = 0; bet < PART.length; bet++) {
             double log = Math.log(STAKE[bet]);
             for (int g = 0; g < rows.length; g++) {
-                log += Math.log1p(PART[bet] * (hits[g] - share * rows[g]) / (share * most));
+                log += Math.log1p(Math.max(-1, PART[bet] * (hits[g] - share * rows[g]) / (share * scale)));
             }
             sum += Math.exp(log);
         }

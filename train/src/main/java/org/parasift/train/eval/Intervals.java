@@ -7,12 +7,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleBiFunction;
 
-/** Which scores get bootstrap intervals. An interval is the same whichever others are computed with it. */
+/** Selects the metrics that get bootstrap intervals. The choice does not affect any interval's value. */
 public enum Intervals {
+    /** No intervals. */
     NONE,
-    /** Those that follow from the confusion matrix: accuracy, F1, the share kept. Of simple rules none. */
+    /** The model's accuracy, F1 and on-topic recall, which need only the confusion matrix. */
     OF_COUNTS,
-    /** Also those that need the probabilities of all rows in every round, and take several times as long. */
+    /** All metrics, including those of the baselines. This takes several times as long. */
     ALL;
 
     private static final int ROUNDS = 1000;

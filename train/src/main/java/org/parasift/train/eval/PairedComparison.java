@@ -11,22 +11,20 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 
 /**
- * Which of two models is better on the same rows. One is called better only if two things hold, each with an error of 5 %: the
- * 95 % interval of its lead in F1, from a paired bootstrap over sampling units, excludes 0, and a {@link SwapTest} over these
- * units finds so great a lead too rare for chance, which holds for a handful of them too. McNemar's exact test counts the
- * rows that only one model gets right; it takes rows for independent, which they are not within an article, and decides
- * nothing.
+ * Compares two models on the same rows. One is better only if the 95% paired bootstrap interval of the F1 difference
+ * excludes 0 and a permutation test gives p &lt; 0.05. Both resample whole sampling units. McNemar's test is reported
+ * but not used, because it assumes independent rows.
  *
- * @param rows that both have scored
- * @param articles they come from
- * @param f1Name what f1 is: that of label spam where that is one of two, else the mean over the labels
- * @param f1 harmonic mean of precision and recall
- * @param averagePrecision area under precision and recall
- * @param onlyA rows that only the first has right
- * @param onlyB rows that only the second has right
- * @param mcNemar probability of so unequal a division by chance
- * @param units what is drawn independently
- * @param chance probability of so great a lead in F1 if neither is better
+ * @param rows the number of rows
+ * @param articles the number of articles
+ * @param f1Name which F1 is compared: that of {@code spam} if it is one of two labels, otherwise macro F1
+ * @param f1 the F1 of both models
+ * @param averagePrecision the average precision of both models
+ * @param onlyA the number of rows that only the first model classifies correctly
+ * @param onlyB the number of rows that only the second model classifies correctly
+ * @param mcNemar the p-value of McNemar's exact test
+ * @param units the sampling units
+ * @param chance the p-value of the permutation test
  */
 public record PairedComparison(
         int rows,
@@ -43,20 +41,20 @@ public record PairedComparison(
     private static final double SIGNIFICANT = 0.05;
 
     /**
-     * What was drawn independently.
+     * The sampling units of a comparison.
      *
-     * @param name of one, as text: article, site or text
-     * @param all how many there are
-     * @param differing those on which the models give different answers
+     * @param name {@code article}, {@code site} or {@code text}
+     * @param all the number of units
+     * @param differing the number of units on which the models disagree
      */
     public record Units(String name, int all, int differing) {
-        /** Whether there are enough for any decision. */
+        /** Returns whether the models disagree on enough units for a significant result. */
         public boolean enough() {
             return differing >= SwapTest.LEAST;
         }
     }
 
-    /** A comparison of which no more is known; it is decided by the interval of F1. */
+    /** Creates a comparison that is decided by the F1 interval alone. */
     public PairedComparison(
             int rows,
             int articles,
@@ -79,30 +77,33 @@ public record PairedComparison(
                 f1.clear() ? 0 : 1);
     }
 
-    /** A figure of the first and of the second, with the 95 % interval of {@code b - a}. */
+    /** A metric of both models, with the 95% interval of {@code b - a}. */
     public record Difference(double a, double b, Scores.Interval interval) {
-        /** What the second has more. */
+        /** Returns {@code b - a}. */
         public double value() {
             return b - a;
         }
 
-        /** Whether all of the interval is on one side of 0. */
+        /** Returns whether the interval excludes 0. */
         public boolean clear() {
             return interval.low() > 0 || interval.high() < 0;
         }
     }
 
-    /** The same for articles that are drawn independently. */
+    /** Compares predictions with articles as the sampling units. */
     public static PairedComparison of(List<String> labels, List<Prediction> a, List<Prediction> b, long seed) {
         return of(labels, a, b, SamplingUnits.articles(examples(a)), seed);
     }
 
     /**
-     * Compares predictions for the same rows in the same order.
+     * Compares two models' predictions for the same rows in the same order.
      *
-     * @param labels all labels, sorted; they order the probabilities
-     * @param units what is drawn independently
-     * @param seed of the bootstrap and the test
+     * @param labels all labels, sorted, in the order of the probabilities
+     * @param a the first model's predictions
+     * @param b the second model's predictions
+     * @param units the groups to resample
+     * @param seed the random seed
+     * @return the comparison
      */
     public static PairedComparison of(
             List<String> labels, List<Prediction> a, List<Prediction> b, SamplingUnits units, long seed) {
@@ -164,31 +165,32 @@ public record PairedComparison(
         return predictions.stream().map(Prediction::example).toList();
     }
 
-    /** Whether one is better beyond chance. */
+    /** Returns whether one model is significantly better. */
     public boolean isClear() {
         return units.enough() && f1.clear() && chance < SIGNIFICANT;
     }
 
-    /** Which is better, or that this data does not decide it and how much might, in one sentence. */
+    /** States which model is better, or how much more data could decide it. */
     public String sentence(String nameA, String nameB) {
         if (units.differing == 0) {
-            return nameA + " and " + nameB + " give every row the same verdict, right or wrong alike.";
+            return nameA + " and " + nameB + " make the same prediction for every row.";
         }
         if (!units.enough()) {
-            return "Undecided: " + nameA + " and " + nameB + " differ on " + count(units.differing)
-                    + ", and fewer than " + SwapTest.LEAST + " cannot show which is better.";
+            return "Undecided: " + nameA + " and " + nameB + " differ on " + count(units.differing) + "; at least "
+                    + SwapTest.LEAST + " are needed to show which is better.";
         }
         double lead = f1.value();
         String better = lead > 0 ? nameB : nameA;
         if (isClear()) {
-            return better + " is better than " + (lead > 0 ? nameA : nameB) + ": the interval of its lead in " + f1Name
-                    + " excludes 0, and chance gives so great a lead with p = "
-                    + String.format(Locale.ROOT, "%.3f", chance) + " (answers swapped by " + units.name + ").";
+            return better + " is better than " + (lead > 0 ? nameA : nameB) + ": the 95% interval of the difference in "
+                    + f1Name
+                    + " excludes 0, and a permutation test by " + units.name + " gives p = "
+                    + String.format(Locale.ROOT, "%.3f", chance) + ".";
         }
         long needed = needed();
         return "Undecided: " + count(units.all) + " do not show which is better"
                 + (needed > units.all
-                        ? "; if " + better + " leads in " + f1Name + " as it does here, about " + needed + " would."
+                        ? "; confirming " + better + "'s lead in " + f1Name + " would take about " + needed + "."
                         : ".");
     }
 
@@ -207,7 +209,7 @@ public record PairedComparison(
         return Math.round(Math.ceil(needed / unit) * unit);
     }
 
-    /** As JSON, keys always in the same order. */
+    /** Returns the result as JSON with a stable key order. */
     public ObjectNode toJson() {
         ObjectNode json = new ObjectMapper().createObjectNode();
         json.put("rows", rows).put("articles", articles).put("f1Name", f1Name);

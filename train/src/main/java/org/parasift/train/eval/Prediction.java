@@ -7,10 +7,11 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Example;
 
 /**
- * The label and probabilities that a classifier or a rule gives to a labelled row.
+ * The output of a classifier or baseline for a labelled row.
  *
- * @param label the label given to it
- * @param probabilities of all labels, in the order of the evaluation's labels
+ * @param example the row, with its actual label
+ * @param label the predicted label
+ * @param probabilities the probability of each label, in the order of the evaluation's labels
  */
 public record Prediction(Example example, String label, List<Double> probabilities) {
     public Prediction {
@@ -18,16 +19,17 @@ public record Prediction(Example example, String label, List<Double> probabiliti
         probabilities = List.copyOf(probabilities);
     }
 
-    /** Whether the label given is not the row's own. */
+    /** Returns whether the predicted label differs from the actual one. */
     public boolean isWrong() {
         return !label.equals(example.label());
     }
 
     /**
-     * The same with the label that follows from a policy: what is dropped is what the policy drops, all else is the other
-     * label. Where the policy says nothing, because there are other labels or more than two, it stays as it is.
+     * Replaces the predicted label with the one implied by a policy's drop threshold.
      *
-     * @param labels in the order of the probabilities
+     * @param labels the labels, in the order of the probabilities
+     * @param policy the thresholds
+     * @return the new prediction, or this one unless the labels are the policy's drop label and one other
      */
     public Prediction decided(List<String> labels, DecisionPolicy policy) {
         int dropped = labels.indexOf(policy.dropLabel());

@@ -7,26 +7,26 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The figures of one set of predictions.
+ * The metrics of a set of predictions.
  *
- * <p>Where a label {@code spam} is among two labels, average precision, calibration error and Brier score are those of
- * P(spam). With other labels average precision is the mean over the labels that occur; the Brier score is the mean
- * squared error over rows and labels (which for two labels is the same as that of one); the calibration error is that of
- * the probability of the label given.
+ * <p>For {@code spam} and one other label, average precision, calibration error and the Brier score describe P(spam).
+ * For other label sets, average precision is macro-averaged, the Brier score is averaged over rows and labels, and
+ * calibration error uses the probability of the predicted label.
  *
  * @param labels all labels, sorted
- * @param accuracy share of rows with the right label
- * @param macroF1 mean F1 of the labels that occur or were given
- * @param perLabel figures of one label
- * @param perKind how many of a kind got the right label; rows without a kind are not in it
- * @param confusion counts by true label, then by the label given
- * @param averagePrecision area under precision and recall, ties taken together
- * @param brier mean squared error of the probabilities
- * @param ece expected calibration error over ten bins of equal width
- * @param kept share of the rows that are not spam which were not called spam; 1 where there is no label spam
- * @param recallAtKept share of spam found by the threshold that keeps 99.5 % of the rest; 0 without label spam
- * @param intervals 95 % bootstrap intervals by article of accuracy, macroF1, averagePrecision, ece and "f1 LABEL"; where
- *     there is a label spam also of kept and recallAtKept; of fewer than five articles 0 to 1
+ * @param accuracy the fraction of correct predictions
+ * @param macroF1 the mean F1 of the labels that occur or are predicted
+ * @param perLabel the metrics of each label
+ * @param perKind the recall of each kind; rows without a kind are omitted
+ * @param confusion counts by actual label, then by predicted label
+ * @param averagePrecision the area under the precision-recall curve
+ * @param brier the mean squared error of the probabilities
+ * @param ece the expected calibration error over ten bins of equal width
+ * @param kept the fraction of non-spam rows not predicted as spam; 1 without a {@code spam} label
+ * @param recallAtKept the spam recall at 99.5% on-topic recall; 0 without a {@code spam} label
+ * @param intervals 95% bootstrap intervals by article, under the keys {@code accuracy}, {@code macroF1}, {@code
+ *     averagePrecision}, {@code ece}, {@code f1 LABEL}, {@code kept} and {@code recallAtKept}; unknown for fewer than
+ *     five articles
  */
 public record Scores(
         List<String> labels,
@@ -41,45 +41,47 @@ public record Scores(
         double kept,
         double recallAtKept,
         SortedMap<String, Interval> intervals) {
-    /** Figures of one label. */
+    /** The metrics and row count of one label. */
     public record PerLabel(double precision, double recall, double f1, long support) {}
 
-    /** Figures of one kind. */
+    /** The recall and row count of one kind. */
     public record PerKind(double recall, long support) {}
 
-    /** From the 2.5th to the 97.5th percentile. */
+    /** A 95% percentile interval. */
     public record Interval(double low, double high) {
-        /** All that a score can be. */
+        /** The interval from 0 to 1, used when there is too little data. */
         public static final Interval UNKNOWN = new Interval(0, 1);
 
-        /** Whether it says anything. */
+        /** Returns whether there was enough data to estimate this interval. */
         public boolean isKnown() {
             return !equals(UNKNOWN);
         }
     }
 
-    /** The figures of a label; all 0 of one that nobody has. */
+    /** Returns the metrics of a label, which are all 0 for an unknown one. */
     public PerLabel label(String label) {
         return perLabel.getOrDefault(label, new PerLabel(0, 0, 0, 0));
     }
 
-    /** How many rows of a label were given a label. */
+    /** Returns the number of rows with an actual and a predicted label. */
     public long count(String truth, String given) {
         return confusion.getOrDefault(truth, new TreeMap<>()).getOrDefault(given, 0L);
     }
 
     /**
-     * The figures of predictions.
+     * Computes all metrics and intervals.
      *
-     * @param labels all labels, sorted; they order the probabilities
-     * @param seed of the bootstrap
-     * @throws IllegalArgumentException if a row has another label
+     * @param labels all labels, sorted, in the order of the probabilities
+     * @param predictions the predictions
+     * @param seed the random seed of the bootstrap
+     * @return the metrics
+     * @throws IllegalArgumentException if a row has an unknown label
      */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed) {
         return of(labels, predictions, seed, Intervals.ALL);
     }
 
-    /** The same with some intervals only. */
+    /** Computes all metrics, but only the selected intervals. */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed, Intervals intervals) {
         PredictionTable rows = new PredictionTable(labels, predictions);
         WeightedFigures figures = new WeightedFigures(rows);
@@ -111,11 +113,12 @@ public record Scores(
     }
 
     /**
-     * The lowest probability of spam from which rows can be dropped so that a share of the others stays; above 1 if
-     * nothing can be dropped.
+     * Finds the lowest drop threshold that reaches an on-topic recall on these rows.
      *
-     * @param labels spam and one other, sorted
-     * @param share between 0 and 1
+     * @param labels {@code spam} and one other label, sorted
+     * @param predictions the predictions
+     * @param share the on-topic recall, between 0 and 1
+     * @return the threshold, which is above 1 if nothing can be dropped
      */
     public static double thresholdKeeping(List<String> labels, List<Prediction> predictions, double share) {
         PredictionTable rows = new PredictionTable(labels, predictions);

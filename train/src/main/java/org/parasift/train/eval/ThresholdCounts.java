@@ -86,12 +86,20 @@ final class ThresholdCounts {
         return new GroupedShare(kept, all, CONFIDENCE);
     }
 
-    /** What is known of the share of spam among the rows from a threshold on. */
-    GroupedShare spamShare(int t) {
+    /** Returns the mean predicted probability of the rows at or above a threshold; NaN if there are none. */
+    double predictedPrecision(int t) {
+        return Arrays.stream(rows.probability[rows.spam])
+                        .filter(probability -> probability >= thresholds[t])
+                        .sum()
+                / from(t);
+    }
+
+    /** Returns the bound on the precision at a threshold. */
+    GroupedShare spamShare(int t, double confidence) {
         double[][] own = byUnit(t);
         double[] all = new double[rows.articles];
         Arrays.setAll(all, unit -> own[0][unit] + own[1][unit]);
-        return new GroupedShare(own[0], all, CONFIDENCE);
+        return new GroupedShare(own[0], all, confidence);
     }
 
     /** Spam and other rows of each unit from a threshold on. */

@@ -3,12 +3,12 @@ package org.parasift.train.eval;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
- * Searches a grid for the threshold that labelled rows support; {@code Tuning} explains how, and why the bounds hold. A
- * model's {@code DecisionPolicy} applies the threshold.
+ * Searches a grid for the threshold that labelled rows support. {@code Tuning} explains the method.
  *
- * @param seed of the test that compares costs
+ * @param seed the random seed of the cost test
  */
 record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** No part is left out. */
@@ -33,47 +33,66 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         return grid.stream().mapToDouble(Double::doubleValue).toArray();
     }
 
-    /** The lowest that is shown to keep a share of the rows that are not spam. */
+    /** Finds the lowest threshold with a guaranteed on-topic recall. */
     Choice kept(double share) {
-        int last = rows.last();
-        int proven = -1;
-        int likely = -1;
-        int counted = last;
-        for (int t = last; t >= 0 && rows.kept(t) >= share; t--) {
-            counted = t;
-            if (proven == t + 1 || t == last) {
-                proven = rows.keptShare(t).isAtLeast(share) ? t : proven;
-            }
-            if (likely == t + 1 || t == last) {
-                likely = isLikely(rows.rest() - rows.restFrom[t], rows.rest(), share) ? t : likely;
-            }
-        }
-        int chosen = proven >= 0 ? proven : likely >= 0 ? likely : counted;
+        int proven = lowest(t -> rows.kept(t) >= share && rows.keptShare(t).isAtLeast(share));
+        int chosen = proven >= 0 ? proven : keptIfIndependent(share);
         GroupedShare known = rows.keptShare(chosen);
         return new Choice(rows.thresholds[chosen], proven >= 0, rows.kept(chosen), known.lower(), known.needed(share));
     }
 
-    /** Whether a share would be shown if rows were independent. */
+    /** Finds the lowest threshold that independent rows would support or, failing that, that meets the target. */
+    int keptIfIndependent(double share) {
+        int likely = lowest(t -> isLikely(rows.rest() - rows.restFrom[t], rows.rest(), share));
+        int counted = lowest(t -> rows.kept(t) >= share);
+        return likely >= 0 ? likely : counted >= 0 ? counted : rows.last();
+    }
+
+    /** Tests thresholds from the strictest down, and returns the last before the first failure; -1 if none passes. */
+    private int lowest(IntPredicate passes) {
+        int t = rows.last();
+        while (t >= 0 && passes.test(t)) {
+            t--;
+        }
+        return t == rows.last() ? -1 : t + 1;
+    }
+
+    /** Returns whether the target would be supported if rows were independent. */
     private static boolean isLikely(long hits, long all, double share) {
         return Binomial.lowerBound(hits, all, ThresholdCounts.CONFIDENCE) >= share;
     }
 
-    /** The lowest from which a share is shown to be spam. */
+    /**
+     * Finds the lowest threshold with a guaranteed precision. The test sequence has two starting points, each with half of
+     * the error rate, so that one early error does not end the search. Neither depends on a label: the first is where
+     * enough rows are dropped, and the second is where the model's own probabilities predict the best bound.
+     */
     Choice precision(double share) {
+        int promising = mostPromising();
         int proven = -1;
         int likely = -1;
         int counted = -1;
-        boolean allProven = true;
+        boolean started = false;
         boolean allLikely = true;
+        int halves = 0;
+        double confidence = confidence(1);
         for (int t = rows.last(); t >= 0; t--) {
             if (rows.from(t) > 0 && rows.precision(t) >= share) {
                 counted = t;
             }
-            // Where too little is dropped to show anything no label is looked at, so the sequence is not broken there.
-            GroupedShare spam = rows.spamShare(t);
-            if (allProven && spam.couldShow(share)) {
-                allProven = spam.isAtLeast(share);
-                proven = allProven ? t : proven;
+            if (!started && (t == promising || rows.spamShare(t, confidence(1)).couldShow(share))) {
+                started = true;
+                halves++;
+            }
+            halves += t == promising ? 1 : 0;
+            if (halves > 0) {
+                GroupedShare spam = rows.spamShare(t, confidence(halves));
+                if (spam.isAtLeast(share)) {
+                    proven = t;
+                    confidence = confidence(halves);
+                } else if (spam.couldShow(share)) {
+                    halves = 0;
+                }
             }
             if (allLikely && isLikely(rows.from(t), rows.from(t), share)) {
                 allLikely = isLikely(rows.spamFrom[t], rows.from(t), share);
@@ -81,12 +100,31 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
             }
         }
         int chosen = proven >= 0 ? proven : likely >= 0 ? likely : counted >= 0 ? counted : rows.last();
-        GroupedShare known = rows.spamShare(chosen);
+        GroupedShare known = rows.spamShare(chosen, confidence);
         return new Choice(
                 rows.thresholds[chosen], proven >= 0, rows.precision(chosen), known.lower(), known.needed(share));
     }
 
-    /** The cheapest on these rows. */
+    /** Returns the confidence level that spends one or both halves of the error rate. */
+    private static double confidence(int halves) {
+        return 1 - halves * (1 - ThresholdCounts.CONFIDENCE) / 2;
+    }
+
+    private int mostPromising() {
+        int best = rows.last();
+        double highest = Double.NEGATIVE_INFINITY;
+        for (int t = rows.last(); t >= 0; t--) {
+            double bound = rows.predictedPrecision(t)
+                    - rows.spamShare(t, ThresholdCounts.CONFIDENCE).margin();
+            if (bound > highest) {
+                best = t;
+                highest = bound;
+            }
+        }
+        return best;
+    }
+
+    /** Finds the threshold with the lowest cost on these rows. */
     Choice cost(double fp, double fn) {
         int best = rows.cheapest(fp, fn, NONE);
         double cost = fp * rows.restFrom[best] + fn * (rows.spam() - rows.spamFrom[best]);

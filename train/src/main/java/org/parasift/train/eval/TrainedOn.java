@@ -7,13 +7,13 @@ import java.util.stream.Collectors;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 
-/** Finds the files that a model was trained on among those that it is scored on. */
+/** Detects evaluation files that a model was trained on. */
 public final class TrainedOn {
     private static final String HASH = "data.sha256.";
 
     private TrainedOn() {}
 
-    /** The files of a corpus that the model's manifest says it was trained on; sorted. Copies of single rows go unseen. */
+    /** Returns the corpus files whose hashes are in the model's manifest, sorted. Copied rows are not detected. */
     public static List<String> files(Model model, Corpus corpus) {
         Set<String> known = model.manifest().entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(HASH))

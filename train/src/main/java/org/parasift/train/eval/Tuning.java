@@ -5,35 +5,34 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 
 /**
- * Chooses from which probability on a paragraph is dropped, so that labelled data supports a promise.
+ * Drop and review thresholds selected to meet a target with 95% confidence.
  *
- * <p>Thresholds come from a fixed grid, even in log-odds. For a promise they are tried from the strictest down, and the
- * first at which it is not shown ends the search: in such a fixed sequence what is shown of the last good one holds
- * although many were tried (Angelopoulos and others, Learn then test, 2021). A promise of precision begins where enough
- * rows are dropped to show it at all, which depends on no label. What is shown is a bound by article, or by another
- * {@linkplain SamplingUnits sampling unit}, since paragraphs of one article resemble each other; see {@code GroupedShare}. It
- * holds in 95 % of samples, however few or long the articles are, if they are drawn as those are that come later.
+ * <p>Thresholds from a fixed grid are tested from the strictest down, stopping at the first failure, so testing many
+ * does not inflate the error rate (Angelopoulos et al., Learn then test, 2021). Paragraphs of an article are
+ * correlated, so each test uses a bound over {@linkplain SamplingUnits sampling units}. The bound assumes that future
+ * units come from the same distribution and that errors are not confined to the largest ones.
  *
- * <p>If no threshold is supported, {@link #supported} is false, and there is no promise: then the lowest is taken that would
- * be supported if rows were independent, else the lowest at which the promise is met on this data as counted.
+ * <p>If no threshold is supported, the result has no guarantee. It is the lowest threshold that independent rows would
+ * support or, failing that, the lowest that meets the target on this data.
  *
- * <p>For costs the threshold of least cost on this data is taken. It is supported if thresholds chosen in this way on nine tenths
- * of the articles save something on the last tenth, and more than chance gives in 95 % of cases.
+ * <p>A cost target selects the cheapest threshold on this data. It is supported if ten-fold cross-validation shows a
+ * significant saving over dropping nothing.
  *
- * @param goal what was asked for
- * @param policy the thresholds; review begins where it was asked to, else at an even chance, but never above drop
- * @param supported whether the data supports the promise
- * @param value what was asked for, as counted on this data
- * @param bound what is shown with 95 % confidence: at least that share; of costs at most that cost
- * @param decisions what the thresholds make of this data
- * @param articles the rows come from
- * @param units what was drawn independently
+ * @param goal the target
+ * @param policy the thresholds; the review threshold never exceeds the drop threshold
+ * @param supported whether the data supports the target
+ * @param value the targeted metric on this data
+ * @param bound its one-sided 95% bound: a lower bound for recall and precision, an upper bound for cost
+ * @param decisions the effect of the thresholds on this data
+ * @param articles the number of articles
+ * @param units the sampling units
  */
 public record Tuning(
         Goal goal,
@@ -45,15 +44,15 @@ public record Tuning(
         int articles,
         Units units) {
     /**
-     * What was drawn independently.
+     * The sampling units of a bound.
      *
-     * @param name of one, as text: article, site or text
-     * @param all how many there are
-     * @param needed how many like these would show the promise if no row missed it; 0 for costs
+     * @param name {@code article}, {@code site} or {@code text}
+     * @param all the number of units
+     * @param needed how many similar units without an error would support the target; 0 for a cost target
      */
     public record Units(String name, int all, long needed) {}
 
-    /** Thresholds of which no more is known. */
+    /** Creates a result whose sampling units are articles. */
     public Tuning(
             Goal goal,
             DecisionPolicy policy,
@@ -69,14 +68,15 @@ public record Tuning(
     public static final double CONFIDENCE = ThresholdCounts.CONFIDENCE;
 
     private static final double EVEN = 0.5;
+    private static final int PER_MILLE = 1000;
 
-    /** What thresholds are chosen for. */
+    /** A target for the thresholds. */
     public sealed interface Goal {
-        /** In words. */
+        /** Returns the description stored in JSON output and model manifests. */
         String text();
     }
 
-    /** Of the rows that are not spam at least this share, between 0 and 1, is not dropped. */
+    /** Requires an on-topic recall of at least {@code share}, between 0 and 1. */
     public record MinKept(double share) implements Goal {
         public MinKept {
             requireShare(share);
@@ -88,7 +88,7 @@ public record Tuning(
         }
     }
 
-    /** Of the dropped rows at least this share, between 0 and 1, is spam. */
+    /** Requires a spam precision of at least {@code share}, between 0 and 1. */
     public record MinPrecision(double share) implements Goal {
         public MinPrecision {
             requireShare(share);
@@ -101,10 +101,10 @@ public record Tuning(
     }
 
     /**
-     * As cheap as possible.
+     * Minimizes the cost of errors.
      *
-     * @param fp cost of dropping a row that is not spam
-     * @param fn cost of not dropping one that is
+     * @param fp the cost of dropping a row that is not spam
+     * @param fn the cost of keeping a spam row
      */
     public record LeastCost(double fp, double fn) implements Goal {
         public LeastCost {
@@ -124,7 +124,7 @@ public record Tuning(
         }
     }
 
-    /** The same for articles that are drawn independently. */
+    /** Selects thresholds with articles as the sampling units. */
     public static Tuning of(
             List<String> labels, List<Prediction> predictions, Goal goal, Optional<Double> review, long seed) {
         List<Example> rows = predictions.stream().map(Prediction::example).toList();
@@ -132,13 +132,16 @@ public record Tuning(
     }
 
     /**
-     * Chooses thresholds.
+     * Selects thresholds.
      *
-     * @param labels of the predictions: spam and one other
-     * @param units what is drawn independently
-     * @param review where review begins, if the usual place is not wanted
-     * @param seed of the test of costs
-     * @throws IllegalArgumentException if the labels are others, or there are no rows of one of them
+     * @param labels {@code spam} and one other label, in the order of the probabilities
+     * @param predictions predictions for rows that the model was not trained on
+     * @param units the independent groups of rows
+     * @param goal the target
+     * @param review the review threshold, or empty for 0.5
+     * @param seed the random seed of the cost test
+     * @return the thresholds and their guarantee
+     * @throws IllegalArgumentException if the labels are different, or one has no rows
      */
     public static Tuning of(
             List<String> labels,
@@ -148,14 +151,7 @@ public record Tuning(
             Optional<Double> review,
             long seed) {
         PredictionTable table = new PredictionTable(labels, predictions, units);
-        if (table.spam < 0) {
-            throw new IllegalArgumentException("labels " + labels + " (expected spam and one other)");
-        }
-        ThresholdCounts rows = new ThresholdCounts(table, ThresholdSearch.grid());
-        if (rows.spam() == 0 || rows.rest() == 0) {
-            throw new IllegalArgumentException(
-                    rows.spam() + " rows of spam and " + rows.rest() + " others (expected some of both)");
-        }
+        ThresholdCounts rows = counts(table);
         ThresholdSearch search = new ThresholdSearch(rows, seed);
         ThresholdSearch.Choice choice = goal instanceof MinKept kept
                 ? search.kept(kept.share)
@@ -179,12 +175,15 @@ public record Tuning(
     }
 
     /**
-     * The thresholds that a model has, where its scores on sites held out carry the promise, so that no labelled data has to:
-     * the mean loss over sites is known, and at most one site in twenty loses more than twenty times the mean (Markov's
-     * inequality).
+     * Keeps a model's thresholds if its stored cross-validation by site already supports a target. By Markov's
+     * inequality, at most one site in twenty loses more than twenty times the mean.
      *
-     * @param review where review begins, if not where it does for the model
-     * @return empty if the model has no such scores, if they do not carry the promise, or if this data breaks it
+     * @param model the model
+     * @param predictions its predictions for labelled rows
+     * @param units the independent groups of rows
+     * @param goal the target
+     * @param review the review threshold, or empty for the model's
+     * @return the thresholds, or empty if the stored scores are missing or too low, or the predictions miss the target
      */
     public static Optional<Tuning> ofModel(
             Model model, List<Prediction> predictions, SamplingUnits units, MinKept goal, Optional<Double> review) {
@@ -210,7 +209,60 @@ public record Tuning(
                         new Units(units.name(), units.count(rows), 0)));
     }
 
-    /** How many texts of their own would show the promise without an error; empty of costs. */
+    /**
+     * Selects a drop threshold for an on-topic recall, treating rows as independent. This gives no guarantee for
+     * paragraphs of articles, but it does not depend on how many articles there are.
+     *
+     * @param labels {@code spam} and one other label, in the order of the probabilities
+     * @param predictions predictions for rows that the model was not trained on
+     * @param goal the target
+     * @return the threshold
+     */
+    public static double thresholdByRow(List<String> labels, List<Prediction> predictions, MinKept goal) {
+        PredictionTable table = new PredictionTable(labels, predictions);
+        ThresholdCounts rows = counts(table);
+        return rows.thresholds[new ThresholdSearch(rows, 1).keptIfIndependent(goal.share)];
+    }
+
+    private static ThresholdCounts counts(PredictionTable table) {
+        if (table.spam < 0) {
+            throw new IllegalArgumentException("labels " + table.labels + " (expected spam and one other)");
+        }
+        ThresholdCounts rows = new ThresholdCounts(table, ThresholdSearch.grid());
+        if (rows.spam() == 0 || rows.rest() == 0) {
+            throw new IllegalArgumentException(
+                    rows.spam() + " rows of spam and " + rows.rest() + " others (expected some of both)");
+        }
+        return rows;
+    }
+
+    /**
+     * Finds the highest target below a given one that the data supports while still dropping some spam.
+     *
+     * @param goal the target that is not supported
+     * @param tuner selects thresholds for a target
+     * @return the result for that target, in steps of 0.001; empty if there is none from 0.5 up, or for a cost goal
+     */
+    public static Optional<Tuning> bestSupported(Goal goal, Function<Goal, Tuning> tuner) {
+        double asked = goal instanceof MinKept kept ? kept.share : goal instanceof MinPrecision least ? least.share : 0;
+        Optional<Tuning> best = Optional.empty();
+        int low = PER_MILLE / 2;
+        int high = (int) Math.ceil(asked * PER_MILLE) - 1;
+        while (low <= high) {
+            int middle = (low + high) / 2;
+            double share = (double) middle / PER_MILLE;
+            Tuning tuning = tuner.apply(goal instanceof MinKept ? new MinKept(share) : new MinPrecision(share));
+            if (tuning.supported && tuning.decisions.droppedSpam() > 0) {
+                best = Optional.of(tuning);
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return best;
+    }
+
+    /** Returns how many independent rows without an error would support the target; empty for a cost target. */
     public Optional<Long> rowsNeeded() {
         if (goal instanceof MinKept kept) {
             return Optional.of(Binomial.trialsWithoutMiss(kept.share, CONFIDENCE));
@@ -221,7 +273,7 @@ public record Tuning(
         return Optional.empty();
     }
 
-    /** As JSON, keys always in the same order. */
+    /** Returns the result as JSON with a stable key order. */
     public ObjectNode toJson() {
         ObjectNode json = new ObjectMapper().createObjectNode();
         json.put("goal", goal.text());
@@ -239,7 +291,7 @@ public record Tuning(
         }
     }
 
-    /** A share as a person says it: {@code 99.5 %}. */
+    /** Formats a fraction as in stored manifests: {@code 99.5 %}. */
     static String percent(double share) {
         String text = String.format(Locale.ROOT, "%.2f", 100 * share);
         return text.replaceAll("\\.?0+$", "") + " %";

@@ -166,7 +166,11 @@ class CorpusReaderTest {
     static Stream<Arguments> badFolders() {
         String header = "article,paragraph,label,kind,text\n";
         return Stream.of(
-                Arguments.of("no articles", "", header, ": a folder without articles (expected *.txt and labels.csv)"),
+                Arguments.of(
+                        "no articles",
+                        "",
+                        header,
+                        ": a folder without articles (expected *.txt and labels.csv, or one subfolder per label)"),
                 Arguments.of(
                         "blank article",
                         "\n\n",
@@ -182,7 +186,7 @@ class CorpusReaderTest {
                         "unknown article",
                         "one\n",
                         header + "b,0,spam,,one\n",
-                        "/labels.csv:2: article 'b' (expected the name of a .txt file beside it)"),
+                        "/labels.csv:2: article 'b' (expected the name of a .txt file in the same folder)"),
                 Arguments.of(
                         "too many rows",
                         "one\n",
@@ -192,7 +196,7 @@ class CorpusReaderTest {
                         "too few rows",
                         "one\ntwo\n",
                         header + "a,0,spam,,one\n",
-                        "/labels.csv:2: 1 rows of article a (expected 2, one a paragraph)"),
+                        "/labels.csv:2: 1 rows for article a (expected 2, one per paragraph)"),
                 Arguments.of(
                         "no paragraph column",
                         "one\n",
@@ -207,7 +211,7 @@ class CorpusReaderTest {
         Files.writeString(folder.resolve("labels.csv"), "article,paragraph,label,text\na,0,spam,one\n");
         assertThatThrownBy(() -> CorpusReader.readSeeds(folder))
                 .isInstanceOf(InputException.class)
-                .hasMessage(folder.resolve("labels.csv") + ": no row of article b (expected one a paragraph)");
+                .hasMessage(folder.resolve("labels.csv") + ": no rows for article b (expected one per paragraph)");
     }
 
     @Test

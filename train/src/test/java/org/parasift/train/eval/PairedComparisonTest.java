@@ -45,7 +45,7 @@ class PairedComparisonTest {
         assertThat(comparison.f1().interval()).isEqualTo(new Scores.Interval(0, 0));
         assertThat(comparison.f1().clear()).isFalse();
         assertThat(comparison.mcNemar()).isEqualTo(1);
-        assertThat(comparison.sentence("A", "B")).contains("same verdict");
+        assertThat(comparison.sentence("A", "B")).contains("same prediction");
     }
 
     @Test
@@ -61,7 +61,7 @@ class PairedComparisonTest {
         assertThat(comparison.onlyB()).isEqualTo(30);
         assertThat(comparison.sentence("A", "B"))
                 .startsWith("B is better than A")
-                .contains("with p = 0.001 (answers swapped by article)");
+                .contains("a permutation test by article gives p = 0.001");
         assertThat(compare(good, bad).sentence("A", "B")).startsWith("A is better than B");
     }
 
@@ -77,7 +77,7 @@ class PairedComparisonTest {
         assertThat(comparison.mcNemar()).isLessThan(0.001);
         assertThat(comparison.f1().clear()).isFalse();
         assertThat(comparison.sentence("A", "B"))
-                .isEqualTo("Undecided: A and B differ on 2 articles, and fewer than 6 cannot show which is better.");
+                .isEqualTo("Undecided: A and B differ on 2 articles; at least 6 are needed to show which is better.");
     }
 
     @Test
@@ -89,8 +89,8 @@ class PairedComparisonTest {
             b.addAll(Guesses.of("a" + i + " spam " + (i >= 26 ? 0.2 : 0.9), "a" + i + " on-topic 0.1"));
         }
         assertThat(compare(a, b).sentence("A", "B"))
-                .matches("Undecided: 30 articles do not show which is better; if B leads in F1 of spam as it does here,"
-                        + " about \\d{3} would\\.");
+                .matches("Undecided: 30 articles do not show which is better; confirming B's lead in F1 of spam"
+                        + " would take about \\d{3}\\.");
     }
 
     /** Copies of one story are one witness, and so is a site. */

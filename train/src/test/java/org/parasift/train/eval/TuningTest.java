@@ -221,6 +221,26 @@ class TuningTest {
     }
 
     @Test
+    void oneConfidentErrorDoesNotEndTheSearchForPrecision() {
+        List<Prediction> rows = Guesses.all(
+                Guesses.texts(1, "on-topic", 0.9999),
+                Guesses.texts(39, "spam", 0.999),
+                Guesses.texts(300, "spam", 0.99),
+                Guesses.texts(500, "on-topic", 0.2));
+        Tuning tuning = tune(rows, new Tuning.MinPrecision(0.9));
+        assertThat(tuning.supported()).isTrue();
+        assertThat(tuning.decisions().recall()).isEqualTo(1);
+    }
+
+    @Test
+    void theBestSupportedTargetIsTheHighest() {
+        List<Prediction> rows = Guesses.all(Guesses.texts(100, "on-topic", 0.1), Guesses.texts(10, "spam", 0.9));
+        assertThat(Tuning.bestSupported(new Tuning.MinKept(0.995), goal -> tune(rows, goal))
+                        .map(Tuning::goal))
+                .contains(new Tuning.MinKept(0.97)); // 0.05 ^ (1 / 100) = 0.9705
+    }
+
+    @Test
     void aCostlyLossIsNotRiskedForAFewCheapOnes() {
         List<Prediction> rows = Guesses.all(
                 Guesses.texts(10, "spam", 0.9), Guesses.texts(1, "on-topic", 0.95), Guesses.texts(50, "on-topic", 0.1));
