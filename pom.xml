@@ -510,6 +510,31 @@
         </plugins>
       </build>
     </profile>
+    <!-- Checks the Javadoc of the public library API. Together with the lint profile, every warning fails the build. -->
+    <profile>
+      <id>doclint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>-Xdoclint:all/protected</arg>
+                    <arg>-Xdoclint/package:org.parasift.text,org.parasift.token,org.parasift.features,org.parasift.classify,org.parasift.io,org.parasift.io.document</arg>
+                    <arg>-Xmaxwarns</arg>
+                    <arg>1000</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Adds the tests tagged slow. Some measure allocation, which requires the optimizing JIT compiler. -->
     <profile>
       <id>slow</id>
@@ -571,6 +596,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.12.0</version>
             <configuration>
+              <!-- The doclint profile checks the public API at compile time. -->
               <doclint>none</doclint>
               <quiet>true</quiet>
               <notimestamp>true</notimestamp>

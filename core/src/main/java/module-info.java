@@ -1,4 +1,4 @@
-/** Turns text into articles, paragraphs and tokens. Needs nothing but {@code java.base}. */
+/** Splits text into paragraphs and tokens. Depends only on {@code java.base}. */
 module org.parasift.core {
     requires static org.jspecify;
 

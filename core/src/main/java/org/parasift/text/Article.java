@@ -5,14 +5,23 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A text and its paragraphs. The text is never altered: every paragraph is a pair of offsets into it, so whatever is
- * said of a paragraph can be found again in the source.
+ * A text and its paragraphs. Paragraphs are offsets into the unmodified text, so every result can be traced to the
+ * source. Immutable.
  *
- * @param id names the article in every output; any text, need not be unique here
- * @param text the whole text as it was read
- * @param paragraphs in the order of the text, without overlap, {@code paragraphs.get(i).index() == i}; may be empty
+ * @param id the name of the article in all output; it need not be unique
+ * @param text the complete text
+ * @param paragraphs the paragraphs in text order, without overlap, with {@code paragraphs.get(i).index() == i}; may be
+ *     empty
  */
 public record Article(String id, String text, List<Paragraph> paragraphs) {
+    /**
+     * Validates and copies the paragraphs.
+     *
+     * @param id the name of the article
+     * @param text the complete text
+     * @param paragraphs the paragraphs in text order
+     * @throws IllegalArgumentException if a paragraph is out of order, outside the text, or empty but not the only one
+     */
     public Article {
         Objects.requireNonNull(id, "id");
         paragraphs = List.copyOf(paragraphs);
@@ -32,10 +41,13 @@ public record Article(String id, String text, List<Paragraph> paragraphs) {
     }
 
     /**
-     * An article from paragraphs that somebody else has separated, as the rows of a CSV file. They are joined by line
-     * feeds and form one block. A paragraph is kept as it is, line breaks inside it included, but for white space around
-     * it; it must not be blank.
+     * Creates an article from text that is already split into paragraphs, such as the rows of a CSV file. Each
+     * paragraph is trimmed and keeps its internal line breaks. The paragraphs are joined with line feeds and form one
+     * block.
      *
+     * @param id the name of the article
+     * @param paragraphs the text of each paragraph
+     * @return the article
      * @throws IllegalArgumentException if a paragraph is blank
      */
     public static Article of(String id, List<String> paragraphs) {
@@ -55,12 +67,22 @@ public record Article(String id, String text, List<Paragraph> paragraphs) {
         return new Article(id, text.toString(), found);
     }
 
-    /** The chars of one of this article's paragraphs. */
+    /**
+     * Returns the text of a paragraph.
+     *
+     * @param paragraph a paragraph of this article
+     * @return its text
+     */
     public String text(Paragraph paragraph) {
         return text.substring(paragraph.start(), paragraph.end());
     }
 
-    /** The chars of paragraph {@code index}. */
+    /**
+     * Returns the text of the paragraph at an index.
+     *
+     * @param index the zero-based index
+     * @return its text
+     */
     public String text(int index) {
         return text(paragraphs.get(index));
     }

@@ -1,15 +1,24 @@
 package org.parasift.text;
 
 /**
- * One paragraph of an article: a non-blank line without its surrounding white space; only a text that stands
- * alone may be an empty paragraph.
+ * The position of a paragraph in an article. A paragraph is normally a non-blank line without its surrounding
+ * whitespace. It may be empty only if it is the article's only paragraph.
  *
- * @param index its place in the article, counted from 0
- * @param block its block, counted from 0; a block is a run of paragraphs without a blank line between them
- * @param start offset of its first char in the article's text
- * @param end offset after its last char
+ * @param index the zero-based index in the article
+ * @param block the zero-based index of its block, a run of paragraphs with no blank line between them
+ * @param start the offset of its first character in the article's text
+ * @param end the offset after its last character
  */
 public record Paragraph(int index, int block, int start, int end) {
+    /**
+     * Validates the position.
+     *
+     * @param index the index in the article
+     * @param block the index of its block, at most {@code index}
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @throws IllegalArgumentException if a value is negative, {@code block > index} or {@code end < start}
+     */
     public Paragraph {
         if (index < 0 || block < 0 || block > index || start < 0 || end < start) {
             throw new IllegalArgumentException(
@@ -17,7 +26,7 @@ public record Paragraph(int index, int block, int start, int end) {
         }
     }
 
-    /** The number of chars. */
+    /** {@return the length in UTF-16 code units} */
     public int length() {
         return end - start;
     }

@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Splits plain text into paragraphs. A paragraph is one non-blank line without the white space and
- * invisible marks at its ends. Lines end at a line feed, a carriage return, or both together; and at a vertical tab, form
- * feed, next line (U+0085), line separator (U+2028) or paragraph separator (U+2029).
+ * Splits plain text into paragraphs. A paragraph is a non-blank line without its leading and trailing whitespace and
+ * invisible characters. The line terminators are LF, CR, CRLF, vertical tab, form feed, next line (U+0085), line separator
+ * (U+2028) and paragraph separator (U+2029).
  *
- * <p>A block is a run of paragraphs without a blank line between them, so both usual layouts, blank lines between paragraphs
- * and bare newlines, give the same paragraphs. A form feed or another rare line end beside a line feed makes no blank line.
+ * <p>A block is a run of paragraphs with no blank line between them. Separating paragraphs by blank lines or by single line
+ * breaks therefore changes only their block numbers. A form feed or another rare terminator next to a line feed does not
+ * count as a blank line.
  *
  * <pre>{@code
  * ParagraphSplitter.split("a1", "Title\n\n  First line.\nSecond line.\n").paragraphs()
@@ -19,7 +20,13 @@ import java.util.List;
 public final class ParagraphSplitter {
     private ParagraphSplitter() {}
 
-    /** Splits a text; one without any non-blank line has no paragraphs. Never fails, whatever the chars. */
+    /**
+     * Splits a text into paragraphs. Any sequence of characters is accepted.
+     *
+     * @param id the name of the article
+     * @param text the text to split
+     * @return the article, which has no paragraphs if the text is blank
+     */
     public static Article split(String id, String text) {
         List<Paragraph> paragraphs = new ArrayList<>();
         int block = 0;
@@ -52,12 +59,23 @@ public final class ParagraphSplitter {
         return new Article(id, text, paragraphs);
     }
 
-    /** The text without the white space that {@link #split} takes off a line; here line ends count as white space. */
+    /**
+     * Removes leading and trailing line breaks, and the whitespace and invisible characters that {@link #split} removes
+     * from a line.
+     *
+     * @param text the text to trim
+     * @return the trimmed text
+     */
     public static String trim(String text) {
         return WhiteSpace.trim(text);
     }
 
-    /** Whether a line ends at a char; of a carriage return before a line feed both belong to one line end. */
+    /**
+     * Tests whether a character ends a line. Both characters of a CRLF pair do.
+     *
+     * @param c the character
+     * @return whether it is a line terminator
+     */
     public static boolean isLineEnd(char c) {
         return c <= '\r' ? c >= '\n' : c >= '\u0085' && WhiteSpace.isRareLineEnd(c);
     }

@@ -1,23 +1,23 @@
 package org.parasift.text;
 
-/** What separates words and lines without being seen. */
+/** Recognizes whitespace, line terminators and invisible characters. */
 final class WhiteSpace {
     private static final char NEXT_LINE = '\u0085';
 
     private WhiteSpace() {}
 
-    /** Chars at which a line ends beside line feed and carriage return: vertical tab, form feed, next line, line separator, paragraph separator. */
+    /** Tests for vertical tab, form feed, next line, line separator and paragraph separator. */
     static boolean isRareLineEnd(char c) {
         return c == '\u000B' || c == '\f' || c == NEXT_LINE || c == '\u2028' || c == '\u2029';
     }
 
-    /** White space of any kind, no-break spaces among it, and marks that show nothing. */
+    /** Tests for any whitespace, including no-break spaces, and for invisible characters. */
     static boolean isBlank(char c) {
         return c <= ' '
                 || (c >= NEXT_LINE && (Character.isWhitespace(c) || Character.isSpaceChar(c) || isInvisible(c)));
     }
 
-    /** Soft hyphen, marks of direction, joiners, zero width spaces, byte order mark. */
+    /** Tests for soft hyphens, directional marks, joiners, zero-width spaces and the byte order mark. */
     private static boolean isInvisible(char c) {
         return c == NEXT_LINE
                 || c == '\u00AD'
@@ -30,7 +30,7 @@ final class WhiteSpace {
                 || c == '\uFEFF';
     }
 
-    /** The first char of a range that is not blank; {@code end} if there is none. */
+    /** Returns the offset of the first non-blank character in a range, or {@code end}. */
     static int skip(CharSequence text, int start, int end) {
         int first = start;
         while (first < end && isBlank(text.charAt(first))) {
@@ -39,7 +39,7 @@ final class WhiteSpace {
         return first;
     }
 
-    /** The place behind the last char of a range that is not blank; {@code start} if there is none. */
+    /** Returns the offset after the last non-blank character in a range, or {@code start}. */
     static int skipBack(CharSequence text, int start, int end) {
         int last = end;
         while (last > start && isBlank(text.charAt(last - 1))) {
@@ -48,7 +48,7 @@ final class WhiteSpace {
         return last;
     }
 
-    /** The text without blank chars at its ends. */
+    /** Removes leading and trailing blank characters. */
     static String trim(String text) {
         int start = skip(text, 0, text.length());
         return text.substring(start, skipBack(text, start, text.length()));

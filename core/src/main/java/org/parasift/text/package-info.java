@@ -1,6 +1,6 @@
 /**
- * Articles and their paragraphs. Start with {@link org.parasift.text.ParagraphSplitter}, which turns plain text into an
- * {@link org.parasift.text.Article}; its {@link org.parasift.text.Paragraph}s are offsets into the unaltered text.
+ * Articles and paragraphs. {@link org.parasift.text.ParagraphSplitter} turns plain text into an
+ * {@link org.parasift.text.Article}, whose {@link org.parasift.text.Paragraph}s are offsets into the unmodified text.
  */
 @NullMarked
 package org.parasift.text;

@@ -1,17 +1,17 @@
 package org.parasift.token;
 
-/** The tailoring ABBREVIATION: single letters with points between keep the point behind them, U.S. or e.g. */
+/** Implements {@link Tailoring#ABBREVIATION}: tokens such as U.S. and e.g. keep their final period. */
 final class Abbreviations {
     private Abbreviations() {}
 
-    /** Moves the ends of the rows from {@code row} on behind the point, where they are abbreviations. */
+    /** Extends each abbreviation from {@code row} on to include its final period. */
     static void include(char[] chars, Tokens into, int row, int shift, int to) {
         for (int i = row; i < into.size; i++) {
             into.bounds[2 * i + 1] = end(chars, into.start(i) - shift, into.end(i) - shift, to) + shift;
         }
     }
 
-    /** The end of a token, moved behind the point if it is an abbreviation. */
+    /** Returns the end of a token, after the period if it is an abbreviation. */
     private static int end(char[] chars, int start, int end, int to) {
         int length = end - start;
         if (length < 3 || (length & 1) == 0 || end == to || chars[end] != '.' || isSkippedAt(chars, end + 1, to)) {

@@ -1,24 +1,24 @@
 package org.parasift.token;
 
 /**
- * Finds addresses and handles for the tailoring ADDRESS; the first of these that begins earliest is cut out of the text,
- * and what is before and behind it is tokenized as if it stood alone:
+ * Implements {@link Tailoring#ADDRESS}. The earliest match becomes one token, and the text on each side is tokenized
+ * separately. If several forms start at the same position, the first in this list wins:
  *
  * <ul>
- *   <li>a URL, {@code scheme://} or {@code www.} and whatever follows up to white space, quotes, angle brackets or other
- *       chars that never stand in one; letters, digits and emoji of all planes do. Closing punctuation at its end is left
- *       out: {@code https://x.org/a_(b)?c=1}. A {@code www.} inside a host or mail address begins nothing
- *   <li>a host with a path: {@code bbc.co.uk/news}. A host is made of two labels or more of ASCII letters, digits and
- *       hyphens with points between, the last one of two letters or more; a bare host is a word as other words
- *   <li>a mail address: {@code first.last@host}
- *   <li>a handle: {@code @} or {@code #} not behind a word, and the letters, digits and connectors behind it, a letter
- *       among them: {@code @nytimes}, {@code #Iran}
+ *   <li>A URL: {@code scheme://} or {@code www.} up to whitespace, a quote, an angle bracket or another character that URLs
+ *       cannot contain. Letters, digits and emoji of all planes are allowed, and trailing punctuation is excluded:
+ *       {@code https://x.org/a_(b)?c=1}. A {@code www.} inside a host name or email address does not start a URL.
+ *   <li>A host name with a path: {@code bbc.co.uk/news}. A host name has two or more dot-separated labels of ASCII letters,
+ *       digits and hyphens, and its last label has two or more letters. Without a path it is an ordinary word.
+ *   <li>An email address: {@code first.last@host}.
+ *   <li>A handle: {@code @} or {@code #} that does not follow a word, then letters, digits and connectors with at least one
+ *       letter: {@code @nytimes}, {@code #Iran}.
  * </ul>
  */
 final class Addresses {
     private Addresses() {}
 
-    /** The first address from {@code from} on, as a pair for {@link #start} and {@link #end}, or -1 if there is none. */
+    /** Returns the first address at or after {@code from}, packed for {@link #start} and {@link #end}, or -1. */
     static long find(char[] chars, int from, int to) {
         for (int i = from; i < to; i++) {
             long span =
@@ -48,7 +48,7 @@ final class Addresses {
         return (int) span;
     }
 
-    /** The kind of an address by its first char. */
+    /** Returns the kind of an address, based on its first character. */
     static TokenKind kind(char[] chars, int start) {
         return chars[start] == '@' || chars[start] == '#' ? TokenKind.HANDLE : TokenKind.ADDRESS;
     }
@@ -116,7 +116,7 @@ final class Addresses {
         return end > at && (end == to || !isWord(Character.codePointAt(chars, end, to))) ? span(start, end) : -1;
     }
 
-    /** The end of the host that begins at {@code from}, or -1 if there is none. */
+    /** Returns the end of the host name that starts at {@code from}, or -1. */
     private static int hostEnd(char[] chars, int from, int to) {
         int end = -1;
         int label = from;
@@ -200,6 +200,7 @@ final class Addresses {
         return wordClass == WordClass.EXTEND || wordClass == WordClass.ZWJ;
     }
 
+    /** Tests for an underscore, or a letter or digit of any script. */
     private static boolean isWordBefore(char[] chars, int from, int at) {
         return at > from && isWord(Character.codePointBefore(chars, at, from));
     }

@@ -5,25 +5,24 @@ import static org.parasift.token.TextBuffer.EIGHT;
 import java.util.Set;
 
 /**
- * Finds plain words, 64 chars at a time. The {@link ScanCode} of each gives four masks with a bit for each char, and they say
- * what is a letter, a digit, blank or complex, and what joins the word chars on both its sides. Then words begin and end where
- * neighbouring bits differ, and all of them fall out of a few operations. Hangul has a kind of its own, quotes join letters of
- * Hebrew, and marks belong to the letter before them; these take a few more where they occur.
+ * Finds plain words 64 characters at a time. The {@link ScanCode}s of a block form four bit masks that identify
+ * letters, digits, whitespace, complex characters and word-internal punctuation. Words start and end where adjacent
+ * bits differ, so a few bit operations find all of them. Hangul, quotes inside Hebrew words and combining marks take a
+ * few more operations where they occur.
  *
- * <p>A block ends at its last place where a word follows a blank, and the next begins there, so that no word, open or
- * closed, is carried from one to the next. If there is a complex char the block ends at the last such place before it, and
- * the state machine goes on.
+ * <p>Each block ends at its last word start after whitespace, so no word spans two blocks. If the block contains a
+ * complex character, it ends at the last such position before it and the state machine takes over.
  */
 final class BlockScanner {
-    /** Times a value: that value in each of eight bytes. */
+    /** Multiplying a byte by this constant repeats it eight times. */
     private static final long EACH = 0x0101010101010101L;
 
-    /** The lower half of a long, and the first and third quarter. */
+    /** Masks for the lower half of a long, and for its first and third quarter. */
     private static final long HALF = 0x00000000FFFFFFFFL;
 
     private static final long QUARTERS = 0x0000FFFF0000FFFFL;
 
-    /** Kinds are written eight at a time, and those behind the last one overwritten later. */
+    /** Kinds are written eight at a time; the excess is overwritten later. */
     private static final int ROWS_AHEAD = 8;
 
     private static final byte WORD = (byte) TokenKind.WORD.ordinal();
@@ -42,9 +41,10 @@ final class BlockScanner {
     }
 
     /**
-     * Appends the tokens from {@code from}, where a text starts or may be cut, offsets moved by {@code shift}; returns
-     * {@code to}, or another place where the text may be cut and the machine must go on. The hashes are left to
-     * {@link WordHashes}.
+     * Appends the tokens after the cut point {@code from}, with {@code shift} added to their offsets. {@link
+     * WordHashes} adds the hashes later.
+     *
+     * @return {@code to}, or the cut point at which the state machine must continue
      */
     int scan(TextBuffer buffer, int from, int to, int shift, Tokens into) {
         char[] chars = buffer.chars;
@@ -170,12 +170,12 @@ final class BlockScanner {
         return base;
     }
 
-    /** The places that have such a char on both sides. */
+    /** Returns the positions whose two neighbours are both set in the mask. */
     private static long between(long chars) {
         return chars << 1 & chars >>> 1;
     }
 
-    /** Those of the places where a char stands. */
+    /** Returns the subset of the positions that hold a given character. */
     private static long among(long places, char[] chars, int base, char wanted) {
         long found = 0;
         for (long left = places; left != 0; left &= left - 1) {
@@ -184,12 +184,12 @@ final class BlockScanner {
         return found;
     }
 
-    /** The bits of a row's chars. */
+    /** Returns the mask of a token's characters. */
     private static long token(int[] bounds, int row, int origin) {
         return -1L >>> (64 - (bounds[2 * row + 1] - origin)) & -1L << (bounds[2 * row] - origin);
     }
 
-    /** Gives words their kind that have Hangul in them and no other letters. */
+    /** Sets the kind of words whose letters are all Hangul. */
     private static void findHangul(Tokens into, int from, int to, int origin, long hangul, long others) {
         for (int row = from; row < to; row++) {
             long token = token(into.bounds, row, origin);

@@ -6,34 +6,38 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 
 /**
- * What is known of each character: its {@link WordClass}, its {@link Content} and its folded form. Read at class load
- * from {@code unicode-17.bin}, which {@code UnicodeTableTest} in the tests makes from ICU4J and compares with it:
+ * Looks up the {@link WordClass}, {@link Content} and folded form of each character. The tables are loaded from
+ * {@code unicode-17.bin}, which {@code UnicodeTableTest} compares with ICU4J and can regenerate:
  *
  * <pre>{@code ./mvnw -pl core test -Dtest=UnicodeTableTest -Dparasift.writeUnicodeTable=true}</pre>
  *
- * <p>The file, numbers as varints of seven bits, lowest first: the number of distinct properties and for each its class
- * and content; the runs of code points with the same properties, as length and index, up to U+10FFFF; the number of code
- * points with another simple lower case mapping and for each the distance from the one before and the zigzag difference
- * of the mapping; the number of pairs of chars that are composed to one, ascending, and for each the distance of the first
- * char from that of the pair before, the second char, and the composed one.
+ * <p>The file is a sequence of 7-bit varints, low bits first, in four parts:
  *
- * <p>Every program that reads text waits for this class, most of the time before anything is compiled. So nothing here looks
- * at code points one by one where runs of them will do, and loops work with local variables: while a class is initialized, each
- * access to its static fields is looked up anew.
+ * <ol>
+ *   <li>the number of distinct properties, then the class and content of each;
+ *   <li>runs of code points with equal properties up to U+10FFFF, as length and property index;
+ *   <li>the number of code points with a simple lower-case mapping, then for each the distance from the previous one and the
+ *       zigzag-encoded difference to its mapping;
+ *   <li>the number of composable pairs, then for each, in ascending order, the distance of its first character from the
+ *       previous pair's, its second character, and the composition.
+ * </ol>
+ *
+ * <p>This class is initialized at start-up, mostly before JIT compilation. It therefore works on runs instead of single code
+ * points, and its loops use local variables, because static field access is slow during class initialization.
  */
 final class Characters {
     static final String FILE = "unicode-17.bin";
 
-    /** Marks a high or low surrogate in {@link #BMP}: look at the pair. */
+    /** Marks a surrogate in {@link #BMP}; the properties depend on the whole pair. */
     static final int SURROGATE = 1 << 15;
 
-    /** No pair of surrogates behind a higher one than this folds; emoji and ideographs are behind it. */
+    /** Pairs with a higher first surrogate, which include emoji and ideographs, never fold. */
     static final char LAST_FOLDING_SURROGATE = '\uD83A';
 
     static final int CLASS_MASK = 31;
     static final int CONTENT_SHIFT = 5;
 
-    /** Set in the properties of what the block scanner leaves to the state machine. */
+    /** Marks characters that the block scanner leaves to the state machine. */
     static final int COMPLEX = 1 << (CONTENT_SHIFT + Content.BITS);
 
     /** {@code content << 5 | class} of every char, with {@link #COMPLEX}, or {@link #SURROGATE}. */
@@ -45,22 +49,26 @@ final class Characters {
     /** The folded form of every char. */
     static final char[] FOLD = new char[0x10000];
 
-    /** The same as BMP for the other planes, 256 code points a block; blocks of one kind of character are stored once. */
+    /** Indexes the properties of the other planes in blocks of 256 code points. Uniform blocks are stored once. */
     private static final char[] BLOCK_OF = new char[0x1000];
 
     private static final char[] BLOCKS;
 
-    /** Pairs that are one char, {@code first << 16 | second}, and that char: a hash table. Hangul is not among them. */
+    /**
+     * A hash table from {@code first << 16
+     *
+     * second} to the composed character, excluding Hangul.
+     */
     static final int[] PAIRS = new int[1 << 12];
 
     private static final char[] COMPOSED = new char[PAIRS.length];
 
-    /** Code points beyond the BMP that fold, sorted, and what they fold to. */
+    /** The sorted supplementary code points that fold, and their folded forms. */
     private static final int[] HIGH_FOLD_FROM;
 
     private static final int[] HIGH_FOLD_TO;
 
-    /** All these fold to one, so that a word has one form: don't, don´t, don’t; Ukrainian has U+02BC as a letter. */
+    /** These fold to one character, so don't, don´t and don’t are equal. Ukrainian uses U+02BC as a letter. */
     private static final char[] APOSTROPHES = {'\'', '`', '\u00B4', '\u02BC', '\u2018', '\u2019', '\uFF07'};
 
     static {
@@ -90,7 +98,7 @@ final class Characters {
 
     private Characters() {}
 
-    /** What {@link TextNormalizer} may take out or compose with the char before it is not for the block scanner. */
+    /** Marks characters that {@link TextNormalizer} may remove or compose as complex. */
     private static void leaveToMachine(int first, int last) {
         for (int c = first; c <= last; c++) {
             BMP[c] = (char) (BMP[c] | COMPLEX);
@@ -98,7 +106,11 @@ final class Characters {
         }
     }
 
-    /** {@code content << 5 | class} of a code point, with {@link #COMPLEX}; a surrogate that stands alone is OTHER without content. */
+    /**
+     * Returns {@code content << 5
+     *
+     * class} with {@link #COMPLEX}. An unpaired surrogate is OTHER without content.
+     */
     static int properties(int codePoint) {
         if (codePoint < 0x10000) {
             int properties = BMP[codePoint];
@@ -108,7 +120,7 @@ final class Characters {
         return BLOCKS[BLOCK_OF[rest >>> 8] << 8 | (rest & 0xFF)];
     }
 
-    /** The folded form of a text, char for char, see {@link Tokenizer#fold}. */
+    /** Folds a text without changing its length; see {@link Tokenizer#fold}. */
     static String fold(String text) {
         StringBuilder folded = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); ) {
@@ -119,7 +131,7 @@ final class Characters {
         return folded.toString();
     }
 
-    /** The folded form of a code point; it has as many chars as the code point. */
+    /** Folds a code point without changing its length in UTF-16. */
     static int fold(int codePoint) {
         if (codePoint < 0x10000) {
             return FOLD[codePoint];
@@ -128,13 +140,13 @@ final class Characters {
         return at < 0 ? codePoint : HIGH_FOLD_TO[at];
     }
 
-    /** The char that two are together, or 0. */
+    /** Returns the composition of two characters, or 0 if there is none. */
     static char composed(char first, char second) {
         int at = place(first << 16 | second);
         return PAIRS[at] == 0 ? 0 : COMPOSED[at];
     }
 
-    /** Where a pair stands in the hash table, or belongs. */
+    /** Returns the slot that holds a pair, or the empty slot where it belongs. */
     private static int place(int pair) {
         int[] pairs = PAIRS;
         int at = (pair * 0x9E3779B1) >>> 20;
@@ -156,12 +168,12 @@ final class Characters {
         }
     }
 
-    /** Whether a boundary stands between two chars whatever is before and behind them: white space, then a word. */
+    /** Tests for whitespace followed by a word character, which is a boundary in any context. */
     static boolean isWordAfterBlank(char before, char behind) {
         return SCAN[before] == ScanCode.BLANK && ScanCode.isWord(SCAN[behind]);
     }
 
-    /** Fills the tables of properties; returns the blocks. */
+    /** Fills the property tables and returns the blocks. */
     private static char[] readProperties(Varints in) {
         char[] palette = new char[in.next()];
         long[] codes = new long[palette.length];
@@ -216,7 +228,7 @@ final class Characters {
         return Arrays.copyOf(blocks, count << 8);
     }
 
-    /** Puts the first element of a range in all its places. Every part is copied from the one before: that needs no compiler. */
+    /** Fills a range with its first element by repeated doubling, which is fast even before JIT compilation. */
     private static void repeat(Object array, int from, int to) {
         for (int done = 1; done < to - from; done *= 2) {
             System.arraycopy(array, from, array, from + done, Math.min(done, to - from - done));
@@ -247,7 +259,7 @@ final class Characters {
         return new int[][] {Arrays.copyOf(from, high), Arrays.copyOf(to, high)};
     }
 
-    /** Reads the numbers of the file. */
+    /** Reads the varints of the data file. */
     private static final class Varints {
         private final byte[] bytes;
         private int at;

@@ -2,10 +2,7 @@ package org.parasift.token;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a character brings into a segment. The bits of all its characters together tell whether the segment is a token,
- * and of which kind.
- */
+/** Bit flags for character content. The union of a segment's flags decides whether it is a token, and its kind. */
 final class Content {
     static final int LETTER = 1;
     static final int DIGIT = 1 << 1;
@@ -13,14 +10,14 @@ final class Content {
     static final int HIRAGANA = 1 << 3;
     static final int KATAKANA = 1 << 4;
     static final int HANGUL = 1 << 5;
-    /** An emoji as it stands. */
+    /** An emoji by default. */
     static final int EMOJI = 1 << 6;
-    /** An emoji if {@link #EMOJI_STYLE} follows, as the heart and the digits do. */
+    /** An emoji only if {@link #EMOJI_STYLE} follows, such as the heart or a digit. */
     static final int TEXT_EMOJI = 1 << 7;
     /** Variation selector 16. */
     static final int EMOJI_STYLE = 1 << 8;
 
-    /** So many bits have a meaning here; others are ignored. */
+    /** The number of flag bits; higher bits are ignored. */
     static final int BITS = 9;
 
     private static final byte[] KINDS = new byte[1 << BITS];
@@ -34,12 +31,12 @@ final class Content {
 
     private Content() {}
 
-    /** The place of the kind of a segment among the kinds, or -1 if it is white space, punctuation or a symbol. */
+    /** Returns the ordinal of a segment's kind, or -1 for whitespace, punctuation and symbols. */
     static byte kind(int content) {
         return KINDS[content & (KINDS.length - 1)];
     }
 
-    /** 1 if a segment is a token, else 0. */
+    /** Returns 1 if a segment is a token, and 0 otherwise. */
     static int isToken(int content) {
         return ~kind(content) >>> 31;
     }

@@ -1,8 +1,8 @@
 package org.parasift.token;
 
 /**
- * Tokenizes a text of any length piece by piece: as much as fits into the {@link TextBuffer} of the tokens, up to the last
- * place where a text may be cut. A piece without such a place makes the buffer grow. Immutable and thread-safe.
+ * Tokenizes a text of any length in pieces. Each piece fills the {@link TextBuffer} up to the last cut point; the
+ * buffer grows if there is none. Immutable and thread-safe.
  */
 final class PieceTokenizer {
     private final Segmenter segmenter;
@@ -11,7 +11,7 @@ final class PieceTokenizer {
         this.segmenter = segmenter;
     }
 
-    /** Appends the tokens of the next piece, at least one char; returns the offset behind it. */
+    /** Appends the tokens of the next non-empty piece and returns the offset after it. */
     int next(CharSequence text, int start, int end, Tokens into) {
         int done = 0;
         while (done == 0) {
@@ -55,7 +55,7 @@ final class PieceTokenizer {
         }
     }
 
-    /** How many of the buffer's chars can be tokenized by themselves; if none, there is room for more afterwards. */
+    /** Returns how many buffered characters can be tokenized independently. If none can, it grows the buffer. */
     private int cut(int length, boolean last, TextBuffer buffer) {
         int done = last ? length : segmenter.cut(buffer.chars, length);
         if (done == 0) {

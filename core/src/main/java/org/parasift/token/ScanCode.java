@@ -3,8 +3,8 @@ package org.parasift.token;
 import java.util.Arrays;
 
 /**
- * What the block scanner knows of a char: one of sixteen codes, whose four bits stand sixteen places apart in a long. Of sixteen
- * chars, each moved down one place less than the one before, they give four masks of sixteen bits.
+ * The block scanner's 4-bit character classes. The bits of a code are 16 positions apart in a long, so shifting and
+ * combining the codes of 16 characters yields four 16-bit masks.
  */
 final class ScanCode {
     private static final long A = 1L << 15;
@@ -12,22 +12,22 @@ final class ScanCode {
     private static final long C = 1L << 47;
     private static final long D = 1L << 63;
 
-    /** White space, punctuation or symbol, which never joins a word. */
+    /** Whitespace, punctuation or a symbol that is never part of a word. */
     static final long BLANK = 0;
 
     static final long LETTER = A;
     static final long DIGIT = B;
     static final long CONNECTOR = A | B;
 
-    /** Letters as others, but words of Hangul have a kind of their own, and quotes may join Hebrew. */
+    /** Letters with special handling: Hangul words have their own kind, and Hebrew words may contain quotes. */
     static final long HANGUL = A | D;
 
     static final long HEBREW = B | D;
 
-    /** A mark that is never composed with the letter it stands on, as the vowels of Hindi: one letter more. */
+    /** A mark that never composes with its base, such as a Hindi vowel sign. It is treated as a letter. */
     static final long MARK = A | B | D;
 
-    /** What joins the letters on both its sides, the digits, or either; and what does so by a tailoring. */
+    /** Characters that join two letters, two digits or either, and those that do so only with a tailoring. */
     private static final long MID_LETTER = C;
 
     private static final long MID_NUMBER = D;
@@ -35,7 +35,7 @@ final class ScanCode {
     private static final long ACCENT = A | C;
     private static final long HYPHEN = B | C;
 
-    /** Needs the state machine: marks that may be composed, joiners, emoji, surrogates, scripts with rules of their own. */
+    /** Requires the state machine: composable marks, joiners, emoji, surrogates and scripts with special rules. */
     static final long COMPLEX = A | B | C | D;
 
     private static final long[] OF_CLASS = new long[WordClass.values().length];
@@ -63,7 +63,7 @@ final class ScanCode {
         }
     }
 
-    /** The code of the chars with this class and {@link Content}. */
+    /** Returns the code for a word class and {@link Content}. */
     static long of(WordClass wordClass, int content) {
         if (wordClass == WordClass.EXTEND && content == 0) {
             return MARK;
@@ -78,7 +78,7 @@ final class ScanCode {
         return usual ? code : COMPLEX;
     }
 
-    /** Whether a char with this code begins a word behind any blank; a quote is one, and Hebrew may join it. */
+    /** Tests whether a code starts a word after any blank character. Hebrew does not, because it may join a quote. */
     static boolean isWord(long code) {
         return code == LETTER || code == DIGIT || code == CONNECTOR || code == HANGUL;
     }

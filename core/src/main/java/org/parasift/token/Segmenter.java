@@ -4,16 +4,17 @@ import java.util.Arrays;
 import java.util.Set;
 
 /**
- * Finds the tokens of a run of chars. Immutable; one for each set of tailorings.
+ * Finds the tokens in a range of characters. Immutable; there is one instance for each set of tailorings.
  *
- * <p>Two scanners take turns. {@link BlockScanner} reads 64 chars at a time into bit masks and finds the boundaries of plain
- * words with a few operations for all of them; it knows chars whose boundaries follow from their neighbours. Where it
- * meets another (see {@link ScanCode#COMPLEX}) it goes back to the last place where white space is followed by a word,
- * for nothing before such a place matters behind it, and {@link #machine} goes on from there with the full rules, until
- * it comes to such a place with only plain text before it.
+ * <p>Two scanners alternate. {@link BlockScanner} handles characters whose boundaries depend only on their neighbours.
+ * At any other character ({@link ScanCode#COMPLEX}) it backs up to the last <em>cut point</em>, a word start after
+ * whitespace, because no rule looks across one. {@link #machine} then applies the full rules until it reaches a cut
+ * point preceded by plain text.
  */
 final class Segmenter {
-    /** So many chars after the last complex one the {@link #blocks} take over again; waiting for 96 was slower on mixed scripts. */
+    /**
+     * The number of plain characters after which {@link #blocks} resumes. A value of 96 was slower on mixed scripts.
+     */
     private static final int PLAIN_ENOUGH = 40;
 
     private static final int COMPLEX = Characters.COMPLEX >>> Characters.CONTENT_SHIFT;
@@ -39,10 +40,7 @@ final class Segmenter {
         addresses = tailorings.contains(Tailoring.ADDRESS);
     }
 
-    /**
-     * Where a text may be cut so that both parts can be tokenized by themselves: the last such place in {@code chars}
-     * before {@code to}, or 0 if there is none.
-     */
+    /** Returns the last position before {@code to} at which both sides can be tokenized independently, or 0. */
     int cut(char[] chars, int to) {
         for (int i = to - 1; i > 0; i--) {
             boolean sync = Characters.isWordAfterBlank(chars[i - 1], chars[i]) && (!addresses || chars[i - 1] <= ' ');
@@ -54,9 +52,9 @@ final class Segmenter {
     }
 
     /**
-     * Whether nothing before a place matters behind it because white space ends there. A line end always does (WB3a);
-     * other white space does unless the char behind joins it: a mark (WB4), more white space (WB3d). Scripts that the
-     * blocks leave to the machine are cut here.
+     * Tests whether whitespace makes a position a cut point. A line break always does (WB3a). Other whitespace does
+     * unless a mark (WB4) or more whitespace (WB3d) follows. This provides cut points in the scripts that the block
+     * scanner does not handle.
      */
     private static boolean isWhiteBefore(char white, char behind) {
         if (white == '\n') {
@@ -68,9 +66,9 @@ final class Segmenter {
     }
 
     /**
-     * Appends the tokens of the first chars in the buffer, a text of its own, offsets moved by {@code shift}. If it has marks that
-     * {@link TextNormalizer} takes out, the tokens are those of the normalized text, and their offsets point to what it was
-     * made of. What needs no machine has no such marks.
+     * Appends the tokens of the first {@code to} buffered characters, with {@code shift} added to their offsets. If the
+     * text needs normalizing, the tokens are those of the normalized text and their offsets refer to the original. Text
+     * that the block scanner handles alone never needs it.
      */
     void tokens(TextBuffer buffer, int to, int shift, Tokens into) {
         int plain = addresses ? 0 : scan(buffer, 0, to, shift, into);
@@ -118,8 +116,8 @@ final class Segmenter {
     }
 
     /**
-     * Tokens from {@code from}, as {@link BlockScanner#scan}, by the full rules; returns where the blocks take over. Every
-     * segment is written as a row, and the row kept if it is a token: what comes next cannot be predicted.
+     * Works like {@link BlockScanner#scan} with the full rules, and returns where the block scanner can resume. To
+     * avoid an unpredictable branch, it writes every segment as a row and keeps the row only if it is a token.
      */
     private int machine(char[] chars, int from, int to, int shift, Tokens into) {
         into.reserve(to - from + 1);
@@ -193,7 +191,7 @@ final class Segmenter {
         return i;
     }
 
-    /** Takes in the rows up to {@code end}, with their hashes and the points of abbreviations. */
+    /** Commits the rows before {@code end}, adding their hashes and the final periods of abbreviations. */
     private void describe(char[] chars, int to, Tokens into, int end, int shift, boolean pairsFold) {
         int first = into.size;
         into.size = end;
@@ -207,7 +205,7 @@ final class Segmenter {
         }
     }
 
-    /** All boundaries, those of white space and punctuation included, and both ends of the text. */
+    /** Returns all boundaries, including both ends of the text and those around whitespace and punctuation. */
     int[] boundaries(String text) {
         int[] found = new int[text.length() + 1];
         int count = 0;

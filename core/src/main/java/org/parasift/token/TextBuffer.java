@@ -11,40 +11,43 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The chars that are being tokenized, copied from whatever the text is, so that the scanners know only one form of it. A
- * long text goes through piece by piece. Owned by one thread, grows as needed, is never shrunk.
+ * Holds a copy of the piece being tokenized, so the scanners work on one representation for all input types. It grows
+ * as needed and never shrinks. Not thread-safe.
  */
 final class TextBuffer {
-    /** Eight bytes of an array as a long, the first one lowest. */
+    /** Reads eight bytes as a little-endian long. */
     static final VarHandle EIGHT = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
     /** The top bit of each of eight bytes. */
     static final long TOP = 0x8080808080808080L;
 
-    /** As many chars as stay in the fastest cache with all that is made of them: 8192 gives 472 MB/s of ASCII news, 2048 502. */
+    /** Keeps the piece and its derived data in the L1 cache: 502 MB/s on ASCII news, against 472 MB/s with 8192. */
     private static final int SIZE = 2048;
 
-    /** Room behind the text, for scanners read whole blocks. */
+    /** Extra space after the text, because the scanners read whole blocks. */
     private static final int PADDING = 64;
 
-    /** So many chars are looked up at a time. */
+    /** The number of characters looked up at a time. */
     private static final int GROUP = 32;
 
     char[] chars = new char[SIZE + PADDING];
 
-    /** The chars as bytes, where {@link #narrow} has read them. */
+    /** The characters as bytes, in the ranges that {@link #narrow} has converted. */
     byte[] bytes = new byte[SIZE + PADDING];
 
-    /** The bytes that {@link #decode} has read: the place of the first, how many are ASCII, and of each char behind. */
+    /**
+     * Describes the last {@link #decode}: its first offset, its ASCII prefix length, and the offset of each later
+     * character.
+     */
     private int firstByte;
 
     private int asciiChars;
     private int[] byteOffsets = new int[0];
 
-    /** Where each char stood before {@link #normalize}. */
+    /** The position of each character before {@link #normalize}. */
     private int[] sources = new int[0];
 
-    /** Rows that need a second look, see {@link WordHashes}. */
+    /** The rows that need the second pass of {@link WordHashes}. */
     int[] rows = new int[SIZE];
 
     private final CharsetDecoder ascii = StandardCharsets.US_ASCII.newDecoder();
@@ -52,12 +55,12 @@ final class TextBuffer {
     private CharBuffer charBuffer = CharBuffer.wrap(chars);
     private ByteBuffer byteBuffer = ByteBuffer.wrap(bytes);
 
-    /** How many chars of text fit. */
+    /** Returns the number of characters that fit. */
     int capacity() {
         return chars.length - PADDING;
     }
 
-    /** Makes room for twice as many. */
+    /** Doubles the capacity. */
     void grow() {
         chars = Arrays.copyOf(chars, capacity() * 2 + PADDING);
         bytes = new byte[chars.length];
@@ -67,9 +70,9 @@ final class TextBuffer {
     }
 
     /**
-     * Puts a range of chars into {@link #bytes}: ASCII as it is, other apostrophes as {@code '}, all else with the top bit. The
-     * JDK's encoder is compiled to vector instructions, which no plain loop from chars to bytes is; it stops at a char beyond
-     * U+00FF, and the next ones are then looked up one by one, for such chars come in groups.
+     * Converts a range to {@link #bytes}. ASCII is unchanged, apostrophes become {@code '}, and other characters get
+     * the top bit. The JDK's encoder is used because it is vectorized and a plain loop is not. It stops at a character
+     * above U+00FF; since those occur in clusters, the next group is then looked up individually.
      */
     void narrow(int from, int to) {
         for (int at = from; at < to; ) {
@@ -81,7 +84,7 @@ final class TextBuffer {
         }
     }
 
-    /** Takes chars up to U+00FF as they are; returns the place behind the last one. */
+    /** Copies characters up to U+00FF unchanged and returns the offset after the last one. */
     private int encode(int from, int to) {
         charBuffer.limit(to).position(from);
         byteBuffer.limit(to).position(from);
@@ -90,7 +93,7 @@ final class TextBuffer {
         return charBuffer.position();
     }
 
-    /** Normalizes a range of chars, see {@link TextNormalizer}; returns the end of what is left. */
+    /** Applies {@link TextNormalizer} to a range and returns its new end. */
     int normalize(int from, int to) {
         if (TextNormalizer.firstMark(chars, from, to) == to) {
             return to;
@@ -101,12 +104,12 @@ final class TextBuffer {
         return TextNormalizer.normalize(chars, from, to, sources);
     }
 
-    /** Where a char stood before it was normalized. */
+    /** Returns the position of a character before normalization. */
     int source(int at) {
         return sources[at];
     }
 
-    /** Copies chars of a text to the front, as many as fit; returns how many. */
+    /** Copies as many characters as fit to the start of the buffer and returns their number. */
     int copy(CharSequence text, int start, int textEnd) {
         int end = start + Math.min(textEnd - start, capacity());
         if (text instanceof String string) {
@@ -129,10 +132,12 @@ final class TextBuffer {
     }
 
     /**
-     * Decodes UTF-8 to the front until the buffer or the bytes are used up. ASCII at the beginning is widened by the JDK's
-     * decoder, which is compiled to vector instructions; what follows is decoded one by one, and its places kept.
+     * Decodes UTF-8 into the start of the buffer until it is full or the input ends. The JDK's vectorized decoder
+     * handles the ASCII prefix; the rest is decoded one character at a time, and its byte offsets are recorded.
      *
-     * @return {@code chars << 32 | the offset behind the last byte read}
+     * @return {@code chars << 32
+     *
+     * the offset after the last byte read}
      */
     long decode(byte[] utf8, int start, int end) {
         int room = capacity() - 1;
@@ -164,7 +169,7 @@ final class TextBuffer {
         return (long) count << 32 | at;
     }
 
-    /** Copies bytes to the front as chars as long as they are ASCII; returns how many. */
+    /** Copies the ASCII prefix to the start of the buffer and returns its length. */
     private int widen(byte[] utf8, int start, int length) {
         System.arraycopy(utf8, start, bytes, 0, length);
         byteBuffer.limit(length).position(0);
@@ -174,7 +179,7 @@ final class TextBuffer {
         return charBuffer.position();
     }
 
-    /** Where the bytes of a decoded char begin; those of the char behind the last one begin behind its last byte. */
+    /** Returns the byte offset of a decoded character, or of the end of the decoded text. */
     int byteOffset(int at) {
         return at <= asciiChars ? firstByte + at : byteOffsets[at];
     }

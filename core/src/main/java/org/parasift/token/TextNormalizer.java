@@ -4,12 +4,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives words that look the same the same chars: an accent that is a char of its own is composed with its letter (as
- * Unicode's form C does), and invisible marks are taken out. A text without either stays as it is, even where form C
- * would change it, so its hashes never depend on this class.
+ * Makes words that look the same compare equal by composing combining accents with their letters, as in NFC, and
+ * removing invisible characters. A text with neither is unchanged even where NFC would change it, so its hashes do not
+ * depend on this class.
  *
- * <p>What is taken out: soft hyphens, marks of direction and all else of class Format; zero width spaces but those before a
- * script that has no other spaces; joiners between letters of Latin, Greek, Cyrillic and Armenian.
+ * <p>It removes soft hyphens, directional marks and other Format characters; zero-width spaces, except before a script
+ * written without spaces; and joiners between Latin, Greek, Cyrillic and Armenian letters.
  */
 final class TextNormalizer {
     private static final char ZERO_WIDTH_SPACE = '\u200B';
@@ -17,7 +17,7 @@ final class TextNormalizer {
     private static final char JOINER = '\u200D';
     private static final char GRAPHEME_JOINER = '\u034F';
 
-    /** Letters of the scripts below this are joined without joiners. */
+    /** Scripts below this code point do not use joiners. */
     private static final char FIRST_JOINING_SCRIPT = '\u0590';
 
     private static final char FIRST_LEAD = '\u1100';
@@ -28,7 +28,7 @@ final class TextNormalizer {
     private static final int TAILS = 28;
     private static final char FIRST_SYLLABLE = '\uAC00';
 
-    /** Whether a char may be taken out or composed with the one before it. */
+    /** Whether a character may be removed or composed with the previous one. */
     private static final boolean[] MARK = new boolean[0x10000];
 
     static {
@@ -52,9 +52,9 @@ final class TextNormalizer {
     private TextNormalizer() {}
 
     /**
-     * Normalizes chars in their place; returns the end of what is left of them.
+     * Normalizes a range in place and returns its new end.
      *
-     * @param sources if given, gets for each char that is left, and for the end, the place where it stood
+     * @param sources if not null, receives the original position of each remaining character and of the end
      */
     static int normalize(char[] chars, int start, int end, int @Nullable [] sources) {
         int to = firstMark(chars, start, end);
@@ -91,13 +91,13 @@ final class TextNormalizer {
         return to;
     }
 
-    /** Whether a char belongs to the one before it, so that both were one word before that one was taken out. */
+    /** Tests whether a character was attached to the previous one before that was removed. */
     private static boolean isAttached(char[] chars, int at, int end) {
         int properties = Characters.properties(Character.codePointAt(chars, at, end));
         return WordClass.of(properties & Characters.CLASS_MASK).isSkipped();
     }
 
-    /** The first char that may have to go; {@code end} if there is none. */
+    /** Returns the offset of the first character that may be removed or composed, or {@code end}. */
     static int firstMark(char[] chars, int start, int end) {
         int i = start;
         while (i < end && !MARK[chars[i]]) {
@@ -113,7 +113,7 @@ final class TextNormalizer {
         return end == chars.length ? text : new String(chars, 0, end);
     }
 
-    /** The char that two are together, or 0. */
+    /** Returns the composition of two characters, or 0 if there is none. */
     private static char compose(char first, char second) {
         int lead = first - FIRST_LEAD;
         int vowel = second - FIRST_VOWEL;
@@ -128,7 +128,7 @@ final class TextNormalizer {
         return Characters.composed(first, second);
     }
 
-    /** Whether a mark means nothing between these two chars. */
+    /** Tests whether a mark has no meaning between these two characters. */
     private static boolean isInvisible(char mark, char before, char behind) {
         if (mark == ZERO_WIDTH_SPACE) {
             return !isWithoutSpaces(behind);
@@ -144,7 +144,7 @@ final class TextNormalizer {
         return c == GRAPHEME_JOINER || wordClass(c) == WordClass.FORMAT;
     }
 
-    /** A letter of a script that does not separate words by spaces: Thai, Khmer, Chinese. */
+    /** Tests for a letter of a script written without spaces, such as Thai, Khmer or Chinese. */
     private static boolean isWithoutSpaces(char c) {
         int content = Characters.BMP[c] >>> Characters.CONTENT_SHIFT;
         return wordClass(c) == WordClass.KATAKANA || (wordClass(c) == WordClass.OTHER && Content.isToken(content) == 1);

@@ -1,12 +1,12 @@
 package org.parasift.token;
 
 /**
- * The readable view of one row of {@link Tokens}.
+ * A token as an object. {@link Tokens} holds the same data without allocating an object per token.
  *
- * @param start offset of its first char in the text that was tokenized
- * @param end offset after its last char
- * @param kind what it is made of
+ * @param start the offset of its first character in the tokenized text
+ * @param end the offset after its last character
+ * @param kind the kind of token
  * @param hash the 64-bit hash of the folded text
- * @param text its chars, normalized and folded: lower case, accents composed, without invisible marks
+ * @param text the normalized, folded text: lower case, with accents composed and invisible characters removed
  */
 public record Token(int start, int end, TokenKind kind, long hash, String text) {}

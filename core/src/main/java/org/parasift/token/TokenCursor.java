@@ -5,11 +5,14 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks over the tokens of a text, one at a time, in constant memory however long the text is, if an ASCII blank or a line
- * end stands between words of the Basic Multilingual Plane now and then; a stretch without any is held whole. The text may
- * be a CharSequence, chars or UTF-8 bytes; offsets count what it is made of. Reusable: give it the next text. For one thread.
- * Ask for a token only when {@link #next} has just returned true: before the first and after the last one there is an
- * {@link IndexOutOfBoundsException} or something left over from an earlier text.
+ * Iterates over the tokens of a character sequence, a character array or UTF-8 bytes. Offsets count the units of the input.
+ * A cursor can be reused for another text, and is not thread-safe.
+ *
+ * <p>Memory use is constant as long as the text regularly has an ASCII space or a line break between words of the Basic
+ * Multilingual Plane; a stretch without one is buffered whole.
+ *
+ * <p>The accessors are valid only after {@link #next} has returned {@code true}. Otherwise they return a stale value or throw
+ * an {@link IndexOutOfBoundsException}.
  *
  * <pre>{@code
  * TokenCursor cursor = tokenizer.cursor();
@@ -35,15 +38,24 @@ public final class TokenCursor {
         this.pieces = pieces;
     }
 
-    /** Stands before the first token of a text. */
+    /**
+     * Positions the cursor before the first token of a text.
+     *
+     * @param newText the text, which must not change during iteration
+     * @return this cursor
+     */
     public TokenCursor over(CharSequence newText) {
         return over(newText, 0, newText.length());
     }
 
     /**
-     * Stands before the first token of a range of a text, which must not change meanwhile.
+     * Positions the cursor before the first token in a range of a text.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the text
+     * @param newText the text, which must not change during iteration
+     * @param newStart the start offset, inclusive
+     * @param newEnd the end offset, exclusive
+     * @return this cursor
+     * @throws IndexOutOfBoundsException if the range is outside the text
      */
     public TokenCursor over(CharSequence newText, int newStart, int newEnd) {
         Objects.checkFromToIndex(newStart, newEnd, newText.length());
@@ -54,9 +66,13 @@ public final class TokenCursor {
     }
 
     /**
-     * Stands before the first token of a range of chars, which must not change meanwhile.
+     * Positions the cursor before the first token in a range of an array.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the array
+     * @param newChars the characters, which must not change during iteration
+     * @param newStart the start offset, inclusive
+     * @param newEnd the end offset, exclusive
+     * @return this cursor
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public TokenCursor over(char[] newChars, int newStart, int newEnd) {
         Objects.checkFromToIndex(newStart, newEnd, newChars.length);
@@ -67,9 +83,13 @@ public final class TokenCursor {
     }
 
     /**
-     * Stands before the first token of a range of UTF-8, which must not change meanwhile; offsets are bytes.
+     * Positions the cursor before the first token in a range of UTF-8 text. Token offsets then count bytes.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the array
+     * @param newUtf8 the bytes, which must not change during iteration
+     * @param newStart the start offset, inclusive
+     * @param newEnd the end offset, exclusive
+     * @return this cursor
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public TokenCursor over(byte[] newUtf8, int newStart, int newEnd) {
         Objects.checkFromToIndex(newStart, newEnd, newUtf8.length);
@@ -87,7 +107,11 @@ public final class TokenCursor {
         return this;
     }
 
-    /** Goes to the next token; false if there is none, and then there is no token to ask for. */
+    /**
+     * Advances to the next token.
+     *
+     * @return {@code false} if there are no more tokens
+     */
     public boolean next() {
         row++;
         while (row >= ahead.size()) {
@@ -108,27 +132,27 @@ public final class TokenCursor {
         return chars != null ? pieces.next(chars, at, end, ahead) : pieces.next(text, at, end, ahead);
     }
 
-    /** Offset of the token's first char in the text. */
+    /** {@return the start offset of the current token, inclusive} */
     public int start() {
         return ahead.start(row);
     }
 
-    /** Offset after its last char. */
+    /** {@return the end offset of the current token, exclusive} */
     public int end() {
         return ahead.end(row);
     }
 
-    /** What it is made of. */
+    /** {@return the kind of the current token} */
     public TokenKind kind() {
         return ahead.kind(row);
     }
 
-    /** The hash of its folded text. */
+    /** {@return the hash of the current token's folded text} */
     public long hash() {
         return ahead.hash(row);
     }
 
-    /** Its folded text, a new String. */
+    /** {@return the folded text of the current token, as a new string} */
     public String text() {
         int length = end() - start();
         String word = utf8 != null

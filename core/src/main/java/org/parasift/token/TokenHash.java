@@ -4,11 +4,11 @@ import static java.lang.Character.highSurrogate;
 import static java.lang.Character.lowSurrogate;
 
 /**
- * The 64-bit hash of a token, as {@code Tokenizer.hash} defines it. It is part of the model format: {@code spec/hashes.txt}
- * in the tests pins it.
+ * Computes the 64-bit hash defined by {@code Tokenizer.hash}. It is part of the model format, and the test resource
+ * {@code spec/hashes.txt} pins it.
  *
- * Every step can be undone, so two different narrow tokens of up to eight chars never share a hash. It is made to be
- * fast and well spread; it does not withstand somebody who seeks collisions.
+ * <p>Every step is invertible, so Latin-1 tokens of up to eight characters never collide. The hash is fast and well
+ * distributed, but does not resist deliberate collisions.
  */
 final class TokenHash {
     static final long NARROW = 0x243F6A8885A308D3L;
@@ -25,7 +25,7 @@ final class TokenHash {
         return x ^ (x >>> 32);
     }
 
-    /** The hash of the token that these chars are; they need not be folded. */
+    /** Hashes a range of characters, which need not be folded. */
     static long of(char[] chars, int start, int end) {
         int all = 0;
         for (int i = start; i < end; ) {
@@ -36,7 +36,7 @@ final class TokenHash {
         return all < 0x100 ? narrow(chars, start, end) : wide(chars, start, end);
     }
 
-    /** The same where there is no pair of surrogates that folds. */
+    /** Hashes a range that contains no surrogate pair that folds. */
     static long ofBmp(char[] chars, int start, int end) {
         char[] fold = Characters.FOLD;
         long h = WIDE;
@@ -96,7 +96,7 @@ final class TokenHash {
         return bits == 0 ? h : mix(h ^ word);
     }
 
-    /** The folded char, or the folded code point where a pair of surrogates begins. */
+    /** Returns the folded character, or the folded code point at the start of a surrogate pair. */
     private static int foldedAt(char[] chars, int i, int end) {
         char c = chars[i];
         return Character.isHighSurrogate(c)

@@ -1,6 +1,6 @@
 package org.parasift.token;
 
-/** What a token is made of. The order is part of the model format: new kinds go to the end. */
+/** The kind of a token. The order is part of the model format, so new constants must be added at the end. */
 public enum TokenKind {
     /** Letters of an alphabetic script, with or without digits. */
     WORD,
@@ -8,16 +8,16 @@ public enum TokenKind {
     NUMBER,
     /** One ideograph. */
     IDEOGRAPH,
-    /** Hiragana, one character. */
+    /** One Hiragana character. */
     HIRAGANA,
     /** A run of Katakana. */
     KATAKANA,
     /** A run of Hangul. */
     HANGUL,
-    /** A pictograph or a flag with what is joined to it. */
+    /** A pictograph or flag, including its modifiers and joined characters. */
     EMOJI,
-    /** A web or mail address, by tailoring. */
+    /** A URL or email address; requires {@link Tailoring#ADDRESS}. */
     ADDRESS,
-    /** A name after {@code @} or {@code #}, by tailoring. */
+    /** A mention or hashtag; requires {@link Tailoring#ADDRESS}. */
     HANDLE
 }

@@ -6,12 +6,12 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * An article and the tokens of all its paragraphs after one pass. Once safely published it may be read from any thread, as
- * long as nobody writes to {@link #tokens}; for hot loops one thread may {@link #fill} it again with the next article, and
- * then whatever was read from it before is void.
+ * An article with the tokens of all its paragraphs. Each paragraph gets the tokens it would get on its own, although
+ * paragraphs separated only by whitespace are scanned in one pass.
  *
- * <p>Paragraphs that are parted by nothing but white space, as {@link org.parasift.text.ParagraphSplitter} makes them, are
- * scanned in one go. The tokens are those of each paragraph by itself.
+ * <p>A safely published instance can be read from any thread while no thread modifies {@link #tokens}. To avoid
+ * allocation, a single thread can {@link #fill} it with the next article, which invalidates everything read from it
+ * before.
  */
 public final class TokenizedArticle {
     private static final Article NONE = new Article("", "", List.of());
@@ -21,17 +21,28 @@ public final class TokenizedArticle {
     private final Tokens tokens = new Tokens();
     private int[] first = new int[64];
 
-    /** Empty, to be filled. */
+    /** Creates an empty instance for use with {@link #fill}. */
     public TokenizedArticle() {}
 
-    /** Tokenizes every paragraph of an article. */
+    /**
+     * Tokenizes every paragraph of an article.
+     *
+     * @param article the article
+     * @param tokenizer the tokenizer
+     * @return a new instance
+     */
     public static TokenizedArticle of(Article article, Tokenizer tokenizer) {
         TokenizedArticle tokenized = new TokenizedArticle();
         tokenized.fill(article, tokenizer);
         return tokenized;
     }
 
-    /** Takes the place of what was here before; allocates nothing once it has held an article as large. */
+    /**
+     * Replaces the contents with the tokens of another article. Nothing is allocated once the buffers are large enough.
+     *
+     * @param newArticle the article
+     * @param newTokenizer the tokenizer
+     */
     public void fill(Article newArticle, Tokenizer newTokenizer) {
         article = newArticle;
         tokenizer = newTokenizer;
@@ -62,8 +73,9 @@ public final class TokenizedArticle {
     }
 
     /**
-     * Whether both paragraphs have the same word boundaries as two separate texts: a line break or space ends the first; the
-     * second begins after a line break, or with a char that the rules never join to a space.
+     * Tests whether scanning two paragraphs together gives the same word boundaries as scanning each alone. The first
+     * must be followed by a line break or space. The second must follow a line break, or start with a character that
+     * never joins a space.
      */
     private static boolean isPartedByWhiteSpace(String text, Paragraph before, Paragraph behind) {
         int end = before.end();
@@ -80,27 +92,37 @@ public final class TokenizedArticle {
         return last == '\n' || last == '\r' || Characters.isWordAfterBlank(last, text.charAt(start));
     }
 
-    /** The article. */
+    /** {@return the article} */
     public Article article() {
         return article;
     }
 
-    /** What the tokens were made by. */
+    /** {@return the tokenizer that produced the tokens} */
     public Tokenizer tokenizer() {
         return tokenizer;
     }
 
-    /** The tokens of all paragraphs, in order; offsets point into the article's text. */
+    /** {@return the tokens of all paragraphs in order, with offsets into the article's text} */
     public Tokens tokens() {
         return tokens;
     }
 
-    /** The row of the first token of a paragraph. */
+    /**
+     * Returns where the tokens of a paragraph start in {@link #tokens}.
+     *
+     * @param paragraph the index of the paragraph
+     * @return the index of its first token
+     */
     public int first(int paragraph) {
         return first[paragraph];
     }
 
-    /** The row after the last token of a paragraph. */
+    /**
+     * Returns where the tokens of a paragraph end in {@link #tokens}.
+     *
+     * @param paragraph the index of the paragraph
+     * @return the index after its last token
+     */
     public int end(int paragraph) {
         return first[paragraph + 1];
     }

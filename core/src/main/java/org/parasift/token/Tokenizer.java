@@ -9,9 +9,8 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Word segmentation by the rules of <a href="https://www.unicode.org/reports/tr29/">UAX #29</a>, Unicode 17, with
- * tailorings over them by choice. Words, numbers, ideographs and emoji become tokens; white space, punctuation and symbols
- * do not.
+ * Splits text into words by the rules of <a href="https://www.unicode.org/reports/tr29/">UAX #29</a> (Unicode 17), with
+ * optional {@link Tailoring}s. Words, numbers, ideographs and emoji become tokens; whitespace, punctuation and symbols do not.
  *
  * <pre>{@code
  * for (Token token : Tokenizer.standard().tokenize("Iraq's PM: 3,000 US-led troops")) {
@@ -26,49 +25,59 @@ import java.util.concurrent.ConcurrentHashMap;
  * tokens.clear();
  * }</pre>
  *
- * <p>The text may be a String, any CharSequence, chars or UTF-8 bytes; the tokens are the same but for the offsets, which
- * count chars (UTF-16 units), and bytes where the text is bytes. Every text is accepted: a surrogate without its partner
- * and malformed UTF-8 (as U+FFFD) are symbols as others. A range is tokenized as if nothing stood around it.
+ * <p>The input can be a character sequence, a character array or UTF-8 bytes. All three give the same tokens, but offsets
+ * count bytes for UTF-8 input and UTF-16 code units otherwise. Any input is accepted: unpaired surrogates and malformed UTF-8
+ * (read as U+FFFD) are treated as symbols. A range is tokenized without regard to the text around it.
  *
- * <p>Words that look the same are the same: {@code café} with an accent of its own, or with a soft hyphen in it, has the hash
- * and text of the composed word ({@link #normalize}); offsets point at what stands in the text.
+ * <p>Tokens are {@linkplain #normalize normalized}: {@code café} has the same hash and text whether it is written with a
+ * combining accent or contains a soft hyphen. Offsets always refer to the original text.
  *
- * <p>Immutable and thread-safe; what it writes into is owned by the caller's thread. The methods that fill {@link Tokens}
- * allocate nothing per token or per call once the columns have grown to the size of the texts.
+ * <p>Instances are immutable and thread-safe, but each thread needs its own buffers. The methods that fill {@link Tokens} do
+ * not allocate once the buffer is large enough.
  */
 public final class Tokenizer {
     private static final Tokenizer STANDARD = new Tokenizer(Set.of());
 
-    /** One for each set of tailorings ever asked for, sixteen at most. */
+    /** One instance for each set of tailorings in use; at most sixteen. */
     private static final Map<Set<Tailoring>, Tokenizer> TAILORED = new ConcurrentHashMap<>();
 
     private final Set<Tailoring> tailorings;
     private final Segmenter segmenter;
     private final PieceTokenizer pieces;
 
-    /** Derives its tables anew; {@link #with} does so once for each set of tailorings. */
+    /** Builds the tables. {@link #with} caches the result for each set of tailorings. */
     Tokenizer(Set<Tailoring> tailorings) {
         this.tailorings = tailorings;
         this.segmenter = new Segmenter(tailorings);
         this.pieces = new PieceTokenizer(segmenter);
     }
 
-    /** The strict rules. */
+    /** {@return the tokenizer that follows UAX #29 without tailorings} */
     public static Tokenizer standard() {
         return STANDARD;
     }
 
-    /** The strict rules with tailorings over them. */
+    /**
+     * Returns a tokenizer with tailorings.
+     *
+     * @param tailorings the changes to the standard rules
+     * @return a shared instance
+     */
     public static Tokenizer with(Set<Tailoring> tailorings) {
         return tailorings.isEmpty() ? STANDARD : TAILORED.computeIfAbsent(Set.copyOf(tailorings), Tokenizer::new);
     }
 
-    /** The tailorings that are on. */
+    /** {@return the enabled tailorings} */
     public Set<Tailoring> tailorings() {
         return tailorings;
     }
 
-    /** The tokens of a text, as a list to read. */
+    /**
+     * Tokenizes a text into a list.
+     *
+     * @param text the text
+     * @return the tokens in order
+     */
     public List<Token> tokenize(String text) {
         Tokens tokens = new Tokens();
         tokenize(text, 0, text.length(), tokens);
@@ -81,16 +90,28 @@ public final class Tokenizer {
     }
 
     /**
-     * Appends the tokens of {@code text} from {@code start} to {@code end} to {@code into}; offsets count from the
-     * beginning of {@code text}.
+     * Appends the tokens in a range of a string to a buffer. Offsets are relative to the start of the string.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the text
+     * @param text the text
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @param into the buffer to append to
+     * @throws IndexOutOfBoundsException if the range is outside the text
      */
     public void tokenize(String text, int start, int end, Tokens into) {
         tokenize((CharSequence) text, start, end, into);
     }
 
-    /** As {@link #tokenize(String, int, int, Tokens)}. */
+    /**
+     * Appends the tokens in a range of a character sequence to a buffer. Offsets are relative to the start of the
+     * sequence.
+     *
+     * @param text the text
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @param into the buffer to append to
+     * @throws IndexOutOfBoundsException if the range is outside the text
+     */
     public void tokenize(CharSequence text, int start, int end, Tokens into) {
         Objects.checkFromToIndex(start, end, text.length());
         for (int at = start; at < end; ) {
@@ -98,7 +119,15 @@ public final class Tokenizer {
         }
     }
 
-    /** As {@link #tokenize(String, int, int, Tokens)}. */
+    /**
+     * Appends the tokens in a range of an array to a buffer. Offsets are relative to the start of the array.
+     *
+     * @param text the characters
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @param into the buffer to append to
+     * @throws IndexOutOfBoundsException if the range is outside the array
+     */
     public void tokenize(char[] text, int start, int end, Tokens into) {
         Objects.checkFromToIndex(start, end, text.length);
         for (int at = start; at < end; ) {
@@ -107,10 +136,14 @@ public final class Tokenizer {
     }
 
     /**
-     * Appends the tokens of the UTF-8 text from byte {@code start} to byte {@code end}; their offsets are bytes, counted
-     * from the beginning of the array. Hashes and kinds are those of the decoded text.
+     * Appends the tokens in a range of UTF-8 text to a buffer. Offsets count bytes from the start of the array. Hashes
+     * and kinds are the same as for the decoded text.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the array
+     * @param utf8 the encoded text
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @param into the buffer to append to
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public void tokenize(byte[] utf8, int start, int end, Tokens into) {
         Objects.checkFromToIndex(start, end, utf8.length);
@@ -119,36 +152,42 @@ public final class Tokenizer {
         }
     }
 
-    /** A cursor over texts, for one thread. */
+    /** {@return a new cursor, for use by one thread} */
     public TokenCursor cursor() {
         return new TokenCursor(pieces);
     }
 
     /**
-     * All word boundaries of a text by the rules, those around white space and punctuation included, and both its ends;
-     * none in an empty text. Of the tailorings only HYPHEN and ACCENT_APOSTROPHE show here, the others work on tokens.
-     * For tests of conformance; much slower than {@link #tokenize}.
+     * Returns all word boundaries, including both ends of the text and those around whitespace and punctuation; an
+     * empty text has none. Only the HYPHEN and ACCENT_APOSTROPHE tailorings affect boundaries. This method is for
+     * conformance tests and is much slower than {@link #tokenize}.
      */
     int[] boundaries(String text) {
         return text.isEmpty() ? new int[0] : segmenter.boundaries(text);
     }
 
     /**
-     * The folded form of a text, as tokens have it, char for char: letters by the simple lower case mapping of Unicode 17
-     * (and final sigma as sigma), whatever the locale, and for every apostrophe and what is used as one (U+0060, U+00B4,
-     * U+02BC, U+2018, U+2019, U+FF07) a plain {@code '}. It is as long as the text, so offsets stay true.
+     * Folds a text in the same way as tokens, independently of the locale. Letters get the simple lower-case mapping of
+     * Unicode 17, final sigma becomes sigma, and apostrophe-like characters (U+0060, U+00B4, U+02BC, U+2018, U+2019,
+     * U+FF07) become {@code '}.
+     *
+     * @param text the text
+     * @return the folded text, which has the same length, so offsets remain valid
      */
     public static String fold(String text) {
         return Characters.fold(text);
     }
 
     /**
-     * Gives words that look the same the same chars, in their place: accents that are chars of their own are composed with
-     * their letters, soft hyphens and other invisible marks are taken out. Tokens and hashes of a text are those of its
-     * normalized form; this is for whoever compares chars himself.
+     * Normalizes characters in place so that words that look the same compare equal. Combining accents are composed
+     * with their letters, and soft hyphens and other invisible characters are removed. Tokenizing and hashing already
+     * do this.
      *
-     * @return the end of what is left
-     * @throws IndexOutOfBoundsException if the range is not within the array
+     * @param text the characters to modify
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @return the end offset of the normalized text
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static int normalize(char[] text, int start, int end) {
         Objects.checkFromToIndex(start, end, text.length);
@@ -156,9 +195,13 @@ public final class Tokenizer {
     }
 
     /**
-     * As {@link #hash(String)}, of the chars from {@code start} to {@code end} of an array.
+     * Computes {@link #hash(String)} for a range of an array.
      *
-     * @throws IndexOutOfBoundsException if the range is not within the array
+     * @param text the characters
+     * @param start the start offset, inclusive
+     * @param end the end offset, exclusive
+     * @return the hash
+     * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static long hash(char[] text, int start, int end) {
         Objects.checkFromToIndex(start, end, text.length);
@@ -168,18 +211,20 @@ public final class Tokenizer {
     }
 
     /**
-     * The hash that a token with this text has, folded or not; any text may be asked for, also an empty one or one that is
-     * no token. It is part of the model format and never changes.
+     * Computes the hash that a token with this text would have. The algorithm is part of the model format and never changes.
      *
-     * <p>The text is {@linkplain #normalize normalized} and {@linkplain #fold folded}. If all folded chars are below U+0100
-     * they are taken as bytes, else as 16-bit units, and put eight bytes at a time into words, little-endian, the last one
-     * filled up with zeros (no token contains U+0000). Then
+     * <p>The text is {@linkplain #normalize normalized} and {@linkplain #fold folded}. It is then encoded as bytes if all
+     * characters are below U+0100, and as 16-bit units otherwise. The result is read as little-endian 64-bit words, the last
+     * one padded with zeros (no token contains U+0000), and hashed as follows:
      *
      * <pre>{@code
      * h = 0x243F6A8885A308D3 for bytes, 0x13198A2E03707344 for 16-bit units
      * for each word w:  h = mix(h ^ w)
      * mix(x):  x *= 0x9E3779B97F4A7C15;  x ^= x >>> 32;  x *= 0xD6E8FEB86659FD93;  x ^= x >>> 32
      * }</pre>
+     *
+     * @param text any text, folded or not; it may be empty and need not be a single token
+     * @return the 64-bit hash
      */
     public static long hash(String text) {
         char[] chars = text.toCharArray();

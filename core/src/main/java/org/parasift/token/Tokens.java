@@ -3,16 +3,16 @@ package org.parasift.token;
 import java.util.Arrays;
 
 /**
- * Reusable columns, one row a token: where it stands, what it is made of and the hash of its folded text. Owned by one
- * thread; grows as needed and is never shrunk, so that a buffer in use stops allocating.
+ * A reusable buffer that stores the offsets, kind and hash of each token in parallel arrays. It grows as needed and
+ * never shrinks, so a reused buffer stops allocating. Not thread-safe.
  *
- * <p>Rows are counted from 0 to {@link #size} - 1. This is not checked, for speed: any other row gives a value left
- * over from an earlier text, or an {@link IndexOutOfBoundsException}.
+ * <p>Valid indexes are 0 to {@code size() - 1}. For speed, they are not checked: any other index returns a stale value
+ * or throws an {@link IndexOutOfBoundsException}.
  */
 public final class Tokens {
     private static final TokenKind[] KINDS = TokenKind.values();
 
-    /** What the tokenizer works in while it fills these columns; here so that it is reused with them. */
+    /** The tokenizer's scratch space, kept here so that it is reused with the arrays. */
     final TextBuffer buffer = new TextBuffer();
 
     int size;
@@ -25,7 +25,7 @@ public final class Tokens {
 
     final boolean hashed;
 
-    /** Empty columns. */
+    /** Creates an empty buffer. */
     public Tokens() {
         this(true);
     }
@@ -34,35 +34,56 @@ public final class Tokens {
         this.hashed = hashed;
     }
 
-    /** Empty columns for whoever wants only places and kinds: no hash is computed, and {@link #hash} must not be asked. */
+    /**
+     * Creates an empty buffer for offsets and kinds only, which saves the time of hashing.
+     *
+     * @return a buffer whose {@link #hash} method throws an exception
+     */
     public static Tokens withoutHashes() {
         return new Tokens(false);
     }
 
-    /** The number of tokens. */
+    /** {@return the number of tokens} */
     public int size() {
         return size;
     }
 
-    /** Offset of the first char of token {@code i}, or of its first byte if bytes were tokenized. */
+    /**
+     * Returns the start offset of a token, in bytes if the input was UTF-8.
+     *
+     * @param i the index of the token
+     * @return the offset, inclusive
+     */
     public int start(int i) {
         return bounds[2 * i];
     }
 
-    /** Offset after the last char, or byte, of token {@code i}. */
+    /**
+     * Returns the end offset of a token, in bytes if the input was UTF-8.
+     *
+     * @param i the index of the token
+     * @return the offset, exclusive
+     */
     public int end(int i) {
         return bounds[2 * i + 1];
     }
 
-    /** What token {@code i} is made of. */
+    /**
+     * Returns the kind of a token.
+     *
+     * @param i the index of the token
+     * @return the kind
+     */
     public TokenKind kind(int i) {
         return KINDS[kinds[i]];
     }
 
     /**
-     * The 64-bit hash of the folded text of token {@code i}, as {@link Tokenizer#hash} defines it.
+     * Returns the hash of a token's folded text, as defined by {@link Tokenizer#hash(String)}.
      *
-     * @throws IllegalStateException if these columns are {@link #withoutHashes}
+     * @param i the index of the token
+     * @return the 64-bit hash
+     * @throws IllegalStateException if this buffer was created by {@link #withoutHashes}
      */
     public long hash(int i) {
         if (!hashed) {
@@ -71,12 +92,12 @@ public final class Tokens {
         return hashes[i];
     }
 
-    /** Forgets all tokens, keeps the memory. */
+    /** Removes all tokens and keeps the allocated memory. */
     public void clear() {
         size = 0;
     }
 
-    /** Adds the token that these chars are, its offsets moved by {@code shift}. */
+    /** Adds the token in a range of characters, with {@code shift} added to its offsets. */
     void add(char[] chars, int start, int end, TokenKind kind, int shift) {
         add(start + shift, end + shift, (byte) kind.ordinal(), hashed ? TokenHash.of(chars, start, end) : 0);
     }
@@ -90,21 +111,21 @@ public final class Tokens {
         size++;
     }
 
-    /** Turns the offsets of the rows from {@code row} on, which count normalized chars, into those of the text, moved. */
+    /** Converts the offsets from {@code row} on from normalized to source positions, and adds {@code shift}. */
     void toSources(int row, int shift) {
         for (int b = 2 * row; b < 2 * size; b++) {
             bounds[b] = buffer.source(bounds[b]) + shift;
         }
     }
 
-    /** Turns the offsets of the rows from {@code row} on, which count decoded chars, into those of the bytes they came from. */
+    /** Converts the offsets from {@code row} on from decoded characters to source bytes. */
     void toBytes(int row) {
         for (int b = 2 * row; b < 2 * size; b++) {
             bounds[b] = buffer.byteOffset(bounds[b]);
         }
     }
 
-    /** Closes the gaps that rows of kind -1 leave; returns the new end. */
+    /** Removes the rows of kind -1 and returns the new end. */
     int dropRowsWithoutKind(int from, int to) {
         int end = from;
         for (int row = from; row < to; row++) {
@@ -117,7 +138,7 @@ public final class Tokens {
         return end;
     }
 
-    /** Makes room for so many rows more. */
+    /** Ensures capacity for {@code rows} more tokens. */
     void reserve(int rows) {
         if (size + rows > kinds.length) {
             int capacity = Math.max(size + rows, kinds.length * 2);

@@ -1,16 +1,15 @@
 package org.parasift.token;
 
 /**
- * UTF-8, one character at a time. What is malformed counts as U+FFFD, one for each maximal part that could have begun a
- * character, as the Unicode Standard recommends (section 3.9) and {@code new String(bytes, UTF_8)} mostly does; an encoded
- * surrogate is three of them.
+ * Decodes UTF-8 one character at a time. Each maximal ill-formed subpart becomes one U+FFFD, as section 3.9 of the
+ * Unicode Standard recommends and {@code new String(bytes, UTF_8)} mostly does. An encoded surrogate becomes three.
  */
 final class Utf8 {
     private static final int REPLACEMENT = 0xFFFD;
 
     private Utf8() {}
 
-    /** The character at {@code at}, as a value for {@link #codePoint} and {@link #length}. */
+    /** Decodes the character at {@code at}, packed for {@link #codePoint} and {@link #length}. */
     static long decode(byte[] bytes, int at, int end) {
         int first = bytes[at];
         if (first >= 0) {
@@ -43,7 +42,7 @@ final class Utf8 {
         return (long) length << 32 | codePoint;
     }
 
-    /** Whether a byte may stand in place {@code i} behind a lead: neither too long a form, nor a surrogate, nor too high. */
+    /** Tests byte {@code i} of a sequence, rejecting overlong forms, surrogates and values above U+10FFFF. */
     private static boolean mayFollow(int lead, int i, int b) {
         if (b < 0x80 || b > 0xBF) {
             return false;

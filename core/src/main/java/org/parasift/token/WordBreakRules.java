@@ -3,11 +3,11 @@ package org.parasift.token;
 import java.util.Set;
 
 /**
- * The word boundary rules of UAX #29, Unicode 17, each stated once. Nothing here is fast: {@link WordBreakTable} asks these
- * conditions about every combination of classes once and keeps the answers in a table.
+ * The word boundary rules of UAX #29 (Unicode 17), written for readability. {@link WordBreakTable} evaluates them once
+ * for every combination of classes and stores the results.
  *
- * <p>Source: <a href="https://www.unicode.org/reports/tr29/tr29-47.html#Word_Boundary_Rules">UAX #29, Word Boundary
- * Rules</a>; the names are those of the report.
+ * <p>Rule names follow <a href="https://www.unicode.org/reports/tr29/tr29-47.html#Word_Boundary_Rules">UAX #29, Word
+ * Boundary Rules</a>.
  */
 final class WordBreakRules {
     private final boolean hyphens;
@@ -19,11 +19,11 @@ final class WordBreakRules {
     }
 
     /**
-     * Whether there is a boundary between {@code left} and {@code right}.
+     * Tests for a boundary between {@code left} and {@code right}.
      *
-     * @param left what the rules remember of the text before the place
-     * @param right the class of the character behind the place, EDGE at the end of the text
-     * @param next the class of the first character after {@code right} that WB4 does not skip, EDGE if there is none
+     * @param left the context before the position
+     * @param right the class of the character after the position, or EDGE at the end of the text
+     * @param next the class of the first character after {@code right} that WB4 does not skip, or EDGE
      */
     boolean breaks(Left left, WordClass right, WordClass next) {
         if (left.touching() == WordClass.EDGE || right == WordClass.EDGE) {
@@ -84,7 +84,7 @@ final class WordBreakRules {
                 || (last == WordClass.EXTEND_NUM_LET && wordBehind); // WB13b
     }
 
-    /** Tailoring HYPHEN: a hyphen between letters or digits, a letter on one side at least: US-led, B-52, not 3-2. */
+    /** HYPHEN tailoring: joins letters or digits with a letter on at least one side (US-led and B-52, but not 3-2). */
     private static boolean joinsHyphen(WordClass last, WordClass beforeLast, WordClass right, WordClass next) {
         return (right == WordClass.HYPHEN && isHyphenated(last, next))
                 || (last == WordClass.HYPHEN && isHyphenated(beforeLast, right));
@@ -101,23 +101,23 @@ final class WordBreakRules {
     }
 
     /**
-     * What the rules remember of the text before a place. What no rule asks for is not kept, so that there are few of
-     * these.
+     * The context before a position. It keeps only what the rules need, so there are few distinct values.
      *
-     * @param touching the character right before the place, EDGE at the start of the text
+     * @param touching the character immediately before the position, or EDGE at the start of the text
      * @param last the last character that WB4 does not skip
-     * @param beforeLast the one before it if {@code last} is a mid character and this one a letter or digit, else EDGE
+     * @param beforeLast the character before {@code last} if it is a letter or digit and {@code last} is a mid
+     *     character, otherwise EDGE
      * @param oddRegionals whether {@code last} ends an odd run of regional indicators, the first half of a flag
      */
     record Left(WordClass touching, WordClass last, WordClass beforeLast, boolean oddRegionals) {
         static final Left START = new Left(WordClass.EDGE, WordClass.EDGE, WordClass.EDGE, false);
 
-        /** Another one below 2<sup>16</sup> for all that can be remembered. */
+        /** Returns a number below 2<sup>16</sup> that identifies this context. */
         int key() {
             return touching.ordinal() << 11 | last.ordinal() << 6 | beforeLast.ordinal() << 1 | (oddRegionals ? 1 : 0);
         }
 
-        /** What is remembered one character further on. */
+        /** Returns the context after one more character. */
         Left then(WordClass right) {
             if (right.isSkipped() && last != WordClass.EDGE && !last.isNewline()) {
                 WordClass skipped = right == WordClass.ZWJ ? right : WordClass.EXTEND;

@@ -9,31 +9,35 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.token.WordBreakRules.Left;
 
 /**
- * The rules as a table: state and class give the next state and what to do, so that a text is segmented in one forward
- * pass. Derived from {@link WordBreakRules} by asking it about every reachable combination.
+ * A state machine that segments text in one forward pass. Its transition table is derived by evaluating {@link
+ * WordBreakRules} for every reachable state and class.
  *
- * <p>Some rules look one character ahead (WB6: {@code don't} joins, {@code don'} does not). There the machine leaves the
- * place open ({@link #OPEN}) and goes on; the next character that WB4 does not skip settles it: a boundary at the open
- * place ({@link #BREAK_OPEN}) or none ({@link #JOIN_OPEN}). At most one place is open at a time, which {@link #derive} checks.
+ * <p>Some rules look one character ahead (WB6 joins {@code don't} but not {@code don'}). The machine then leaves the
+ * position undecided ({@link #OPEN}) until the next character that WB4 does not skip resolves it as {@link #BREAK_OPEN}
+ * or {@link #JOIN_OPEN}. {@link #derive} checks that at most one position is undecided at a time.
  */
 final class WordBreakTable {
     /** There is a boundary before this character. */
     static final int BREAK = 1;
-    /** Whether there is one is open until later. */
+    /** The position before this character is undecided. */
     static final int OPEN = 2;
-    /** There is one at the place left open. */
+    /** The undecided position is a boundary. */
     static final int BREAK_OPEN = 4;
-    /** There is none at the place left open. */
+    /** The undecided position is not a boundary. */
     static final int JOIN_OPEN = 8;
-    /** The actions' bits; the rest of an entry is the next state's row. */
+    /** The mask of the action bits. The other bits of an entry hold the row of the next state. */
     static final int ACTIONS = 15;
 
     static final int NEXT_SHIFT = 4;
 
-    /** A row of the table: room for the classes, and the entries of a row are found by {@code row | class}. */
+    /**
+     * The length of a row. Entries are indexed by {@code row
+     *
+     * class}.
+     */
     static final int ROW = 32;
 
-    /** Where a text starts. */
+    /** The initial state. */
     static final int START = 0;
 
     private WordBreakTable() {}
@@ -43,11 +47,11 @@ final class WordBreakTable {
         return new Derivation(new WordBreakRules(tailorings)).table();
     }
 
-    /** A place in a text: what is before it, and the place still open, as what was before that and the class behind. */
+    /** The context at a position, plus the context and following class of the undecided position, if any. */
     private record State(Left left, @Nullable Left open, WordClass openRight) {
         static final State START = new State(Left.START, null, WordClass.EDGE);
 
-        /** Another one for every state. */
+        /** Returns a number that identifies this state. */
         long key() {
             return left.key() | (long) (open == null ? 0 : 1 + open.key()) << 20 | (long) openRight.ordinal() << 40;
         }
@@ -123,7 +127,7 @@ final class WordBreakTable {
             DEPENDS
         }
 
-        /** Whether there is a boundary, if that can be told without the next character. */
+        /** Decides whether there is a boundary, if that is possible without lookahead. */
         private Answer answer(Left left, WordClass right) {
             if (!right.isMid()) { // no other class makes a rule ask for the next character
                 return rules.breaks(left, right, WordClass.EDGE) ? Answer.YES : Answer.NO;

@@ -1,8 +1,8 @@
 package org.parasift.token;
 
 /**
- * What the rules of {@link WordBreakRules} ask of a character: its Word_Break property, the pictographs taken out of
- * Other and ALetter, and two classes for tailorings. The order is that of the property table's file.
+ * The character classes of {@link WordBreakRules}: the Word_Break property, with pictographs separated from Other and
+ * ALetter, and two classes for tailorings. The order matches the data file.
  */
 enum WordClass {
     /** Stands for the start and the end of the text. */
@@ -45,7 +45,7 @@ enum WordClass {
         return this == CR || this == LF || this == NEWLINE;
     }
 
-    /** What WB4 skips: it belongs to the character before it. */
+    /** Tests whether WB4 attaches this class to the previous character. */
     boolean isSkipped() {
         return this == EXTEND || this == FORMAT || this == ZWJ;
     }
@@ -68,7 +68,7 @@ enum WordClass {
         return this == MID_NUM_LET || this == SINGLE_QUOTE;
     }
 
-    /** May join what stands on both its sides, so that a rule asks for the character behind it. */
+    /** Tests whether this class can join its two neighbours, which requires lookahead. */
     boolean isMid() {
         return isMidNumLetQ()
                 || this == MID_LETTER

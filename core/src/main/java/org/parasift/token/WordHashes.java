@@ -4,23 +4,25 @@ import static org.parasift.token.TextBuffer.EIGHT;
 import static org.parasift.token.TextBuffer.TOP;
 
 /**
- * The hashes of many words at once, as {@link TokenHash} defines them. A first pass does what most words need, up to eight chars,
- * and notes the others without a branch, for they cannot be predicted; a second one looks at those. One pass with branches is
- * slower.
+ * Computes {@link TokenHash}es in batches. A branch-free first pass hashes words of up to eight characters and records
+ * the others for a second pass. A single pass is slower because its branches are unpredictable.
  */
 final class WordHashes {
-    /** Times a value: that value in each of eight bytes. */
+    /** Multiplying a byte by this constant repeats it eight times. */
     private static final long EACH = 0x0101010101010101L;
 
-    /** In each byte the bit that makes a letter small; digits and what joins words have it anyway, but a low line not. */
+    /**
+     * The ASCII lower-case bit in each byte. Digits and word-internal punctuation already have it, except the
+     * underscore.
+     */
     private static final long SMALL = EACH * 0x20;
 
-    /** Of so many words the first one tells the script. */
+    /** The first word of each group of this size selects the code path for the script. */
     private static final int GROUP = 16;
 
     private WordHashes() {}
 
-    /** Fills in the hashes of the rows from {@code from} on, whose offsets were moved by {@code shift}. */
+    /** Computes the hashes of the rows from {@code from} on, whose offsets include {@code shift}. */
     static void fill(TextBuffer buffer, Tokens into, int from, int shift) {
         for (int row = from; row < into.size; ) {
             int first = row;
@@ -42,7 +44,7 @@ final class WordHashes {
         return buffer.chars[into.start(row) - shift] > 0x7F;
     }
 
-    /** Notes words beyond ASCII too. */
+    /** Hashes short ASCII words and records the others for the second pass. */
     private static int ascii(TextBuffer buffer, Tokens into, int from, int to, int shift) {
         buffer.narrow(into.start(from) - shift, into.end(to - 1) - shift);
         byte[] bytes = buffer.bytes;
@@ -61,7 +63,7 @@ final class WordHashes {
         return count;
     }
 
-    /** Not 0 if one of eight bytes is beyond ASCII or a low line, both after {@link #SMALL} has been added. */
+    /** Returns nonzero if one of eight bytes, after applying {@link #SMALL}, is non-ASCII or an underscore. */
     private static long beyondAscii(long eight) {
         return (eight | eight + EACH) & TOP;
     }
@@ -80,7 +82,7 @@ final class WordHashes {
         return (all | beyondAscii(last)) == 0 ? TokenHash.mix(h ^ last) : TokenHash.ofBmp(buffer.chars, start, end);
     }
 
-    /** Up to eight chars are hashed both ways, as bytes and as 16-bit units, and then one taken, without a branch. */
+    /** Hashes up to eight characters both as bytes and as 16-bit units, then selects one result without branching. */
     private static int foreign(TextBuffer buffer, Tokens into, int from, int to, int shift) {
         char[] chars = buffer.chars;
         int[] bounds = into.bounds;
@@ -103,10 +105,10 @@ final class WordHashes {
         return count;
     }
 
-    /** In each 16-bit unit the byte that a narrow char leaves empty. */
+    /** The high byte of each 16-bit unit, which is zero for Latin-1. */
     private static final long HIGH_BYTES = 0xFF00FF00FF00FF00L;
 
-    /** What belongs to a token of so many chars in its first and second four 16-bit units. */
+    /** Masks for a token's first and second four 16-bit units, indexed by token length. */
     private static final long[] FIRST_FOUR = new long[9];
 
     private static final long[] SECOND_FOUR = new long[9];
@@ -126,7 +128,7 @@ final class WordHashes {
                 | (long) fold[chars[at + 3]] << 48;
     }
 
-    /** Four narrow chars in 16-bit units as four bytes. */
+    /** Packs four Latin-1 characters from 16-bit units into four bytes. */
     private static long narrow(long four) {
         long pairs = (four | four >>> 8) & 0x0000FFFF0000FFFFL;
         return (pairs | pairs >>> 16) & 0xFFFFFFFFL;

@@ -16,15 +16,15 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 
 /**
- * Extracts the features of paragraphs by a {@link FeatureRecipe}. Immutable and thread-safe; the buffers that it writes into
- * are owned by the caller's thread.
+ * Extracts the features of paragraphs as a {@link FeatureRecipe} specifies. Immutable and thread-safe, but each thread
+ * needs its own {@link Page} and output buffers.
  */
 public final class FeatureExtractor {
     private final FeatureRecipe recipe;
     private final Tokenizer tokenizer;
     private final WeightedBags bags;
     private final Columns[] columnFamilies;
-    /** The place of each column family's first column among all. */
+    /** The index of each dense family's first column. */
     private final int[] firstColumn;
 
     private final Column[] columns;
@@ -68,19 +68,23 @@ public final class FeatureExtractor {
         this.scorer = knowledge.scorer().orElse(null);
     }
 
-    /** What is extracted. */
+    /** {@return the recipe that this extractor was compiled from} */
     public FeatureRecipe recipe() {
         return recipe;
     }
 
-    /** The tokenizer that the recipe names. */
+    /** {@return the tokenizer with the recipe's tailorings} */
     public Tokenizer tokenizer() {
         return tokenizer;
     }
 
     /**
-     * The features of one paragraph: first those of the bags, weighted, then a flag for each limit that a column's number is
-     * below. {@code into} is cleared first.
+     * Extracts the features that linear models use: the weighted sparse features, then the indicator features of each
+     * {@link Column}.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
      */
     public void extract(Page page, int paragraph, FeatureVector into) {
         bags(page, paragraph, into);
@@ -93,19 +97,37 @@ public final class FeatureExtractor {
         }
     }
 
-    /** The weighted features of the bag families only. */
+    /**
+     * Extracts only the weighted sparse features.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
+     */
     public void bags(Page page, int paragraph, FeatureVector into) {
         bags.extract(page, paragraph, into);
     }
 
-    /** The same as {@link #extract(Page, int, FeatureVector)} of a tokenized article. */
+    /**
+     * Works like {@link #extract(Page, int, FeatureVector)} on a tokenized article.
+     *
+     * @param article the tokenized article
+     * @param paragraph the index of the paragraph
+     * @param into the vector to overwrite
+     */
     public void extract(TokenizedArticle article, int paragraph, FeatureVector into) {
         Page page = into.page();
         page.open(article);
         extract(page, paragraph, into);
     }
 
-    /** The names of all features that {@link #extract(Page, int, FeatureVector)} may give for a paragraph. */
+    /**
+     * Collects the names of all features that {@link #extract(Page, int, FeatureVector)} can produce for a paragraph.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param names the collection to add to
+     */
     public void extract(Page page, int paragraph, FeatureNames names) {
         List<String> words = new ArrayList<>();
         int start = page.text().start(paragraph);
@@ -119,14 +141,20 @@ public final class FeatureExtractor {
         }
     }
 
-    /** The same of a tokenized article. */
+    /**
+     * Works like {@link #extract(Page, int, FeatureNames)} on a tokenized article.
+     *
+     * @param article the tokenized article
+     * @param paragraph the index of the paragraph
+     * @param names the collection to add to
+     */
     public void extract(TokenizedArticle article, int paragraph, FeatureNames names) {
         Page page = new Page();
         page.open(article);
         extract(page, paragraph, names);
     }
 
-    /** The names of the columns of all families, in the order of {@link #fill}. */
+    /** {@return the names of the dense features, in the order that {@link #fill} writes them} */
     public List<String> columns() {
         List<String> names = new ArrayList<>();
         for (Column column : columns) {
@@ -136,7 +164,13 @@ public final class FeatureExtractor {
         return names;
     }
 
-    /** Writes the numbers of a paragraph, in the order of {@link #columns()}, as trees read them. */
+    /**
+     * Extracts the dense features that trees use.
+     *
+     * @param page the open article
+     * @param paragraph the index of the paragraph
+     * @param into receives one value for each of the {@link #columns()}
+     */
     public void fill(Page page, int paragraph, float[] into) {
         fillFamilies(page, paragraph, into);
         if (!terms.isEmpty()) {

@@ -7,68 +7,96 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Everything that can be extracted from a paragraph, in families. Each is a record of its parameters and one line of a
+ * A group of related features. Each family is a record of its parameters and corresponds to one line of a
  * {@link FeatureRecipe}:
  *
  * <pre>
- * words orders=1,2              WordGrams     which words and word pairs occur
- * chars orders=3,4              CharGrams     which runs of chars occur inside words
- * shape                         Shape         length, beginning, ending, capitals, digits, marks
- * position                      Position      where it stands in the article
- * neighbours                    Neighbours    what the paragraphs before and after look like
+ * words orders=1,2              WordGrams     word n-grams
+ * chars orders=3,4              CharGrams     character n-grams within words
+ * shape                         Shape         length, capitals, digits, punctuation
+ * position                      Position      position in the article
+ * neighbours                    Neighbours    form of the previous and next paragraphs
  * cues                          Cues          words such as subscribe, watch, photo
- * runs                          Runs          the run of headlines that it stands in
- * repetition                    Repetition    text that another paragraph has too
- * cohesion                      Cohesion      words in common with the rest of the article
- * meaning                       Meaning       the same by learned vectors of words
- * passages                      Passages      the same for several paragraphs together
- * site-memory                   SiteMemory    whether other pages have the same line
- * text-scores names=A,B         TextScores    what linear models say of its words
- * terms KEY=NAME …              Terms         selected n-grams, for trees
+ * runs                          Runs          runs of headline-like paragraphs
+ * repetition                    Repetition    text repeated within the article
+ * cohesion                      Cohesion      word overlap with the rest of the article
+ * meaning                       Meaning       word-vector similarity to the rest of the article
+ * passages                      Passages      the same for groups of paragraphs
+ * site-memory                   SiteMemory    lines repeated on other pages
+ * text-scores names=A,B         TextScores    scores of linear n-gram models
+ * terms KEY=NAME                Terms         selected n-grams, for trees
  * </pre>
  *
- * <p>To add a family of columns, write a class like {@code NeighbourColumns} with their names and numbers, a record here, and
- * name it in {@code RecipeParser}. What concerns the text of an article as a whole belongs into an analysis that
- * {@link Page} offers. The columns of a family never change: models with trees were trained on just these. A further column
- * needs a new family, or a parameter such as that of {@link Position}.
+ * <p>To add a dense family, write a class like {@code NeighbourColumns}, add a record here, and register it in
+ * {@code RecipeParser}. Article-level analyses belong in {@link Page}. Stored trees depend on the exact columns of a family, so
+ * a new column needs a new family or a parameter like that of {@link Position}.
  */
 public sealed interface FeatureFamily {
-    /** The line of the recipe. */
+    /** {@return the line that represents this family in a recipe} */
     String line();
 
-    /** A family with as many features as the language has words. Their counts are weighted by {@link Weighting}. */
+    /**
+     * A family of sparse features with an open vocabulary. Their counts are transformed by the recipe's {@link
+     * Weighting}.
+     */
     sealed interface Bag extends FeatureFamily {
-        /** Adds the features of a paragraph, 1 for each time they occur. */
+        /**
+         * Adds 1 to a feature for each of its occurrences in a paragraph.
+         *
+         * @param page the open article
+         * @param paragraph the index of the paragraph
+         * @param into the vector to add to
+         */
         void count(Page page, int paragraph, FeatureVector into);
 
-        /** Adds the names of the same features; {@code words} are the folded texts of the paragraph's tokens. */
+        /**
+         * Adds the names of the features that {@link #count} finds.
+         *
+         * @param page the open article
+         * @param paragraph the index of the paragraph
+         * @param words the folded text of the paragraph's tokens
+         * @param into the collection to add to
+         */
         void names(Page page, int paragraph, List<String> words, FeatureNames into);
     }
 
-    /** A family of named numbers, of which every paragraph has each. */
+    /** A family of dense features: named numbers that every paragraph has. */
     sealed interface Columns extends FeatureFamily {
-        /** The columns, always the same in the same order. */
+        /** {@return the columns, always in the same order} */
         List<Column> columns();
 
         /**
-         * Checks that the knowledge that the family needs is there.
+         * Checks that the learned data which this family needs is available.
          *
-         * @throws IllegalArgumentException saying what is missing
+         * @param knowledge the learned data
+         * @throws IllegalArgumentException if something is missing
          */
         default void requireKnowledge(Knowledge knowledge) {}
 
-        /** Writes the paragraph's numbers, the first to {@code into[at]}. */
+        /**
+         * Writes the values of this family's columns.
+         *
+         * @param page the open article
+         * @param paragraph the index of the paragraph
+         * @param into the destination
+         * @param at the index of the first value in {@code into}
+         */
         void fill(Page page, int paragraph, float[] into, int at);
     }
 
     /**
-     * Word n-grams: {@code word:united states}.
+     * Word n-grams, such as {@code word:united states}.
      *
-     * @param orders how many words an n-gram has
-     * @param edges whether the paragraph's beginning and end count as words {@code ^} and {@code $} of n-grams from 2 on
+     * @param orders the n-gram lengths in words
+     * @param edges whether n-grams of two or more words include the paragraph's start and end as {@code ^} and {@code
+     *     $}
      */
     record WordGrams(Orders orders, boolean edges) implements Bag {
-        /** Without edges. */
+        /**
+         * Creates the family without start and end markers.
+         *
+         * @param orders the n-gram lengths in words
+         */
         public WordGrams(Orders orders) {
             this(orders, false);
         }
@@ -95,7 +123,11 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** Character n-grams inside words, whose edges show as {@code <} and {@code >}: {@code chars:<ira}. */
+    /**
+     * Character n-grams within words, such as {@code chars:<ira}. Angle brackets mark the start and end of a word.
+     *
+     * @param orders the n-gram lengths in characters
+     */
     record CharGrams(Orders orders) implements Bag {
         @Override
         public String line() {
@@ -113,7 +145,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** What the paragraph looks like: length, beginning, ending, capitals, digits, marks. */
+    /** The form of the paragraph: its length, first and last characters, capitals, digits and punctuation. */
     record Shape() implements Columns {
         @Override
         public String line() {
@@ -132,12 +164,13 @@ public sealed interface FeatureFamily {
     }
 
     /**
-     * Where the paragraph stands in the article.
+     * The position of the paragraph in the article.
      *
-     * @param blocks whether to say where it stands in its block too; of use only if all texts are laid out alike
+     * @param blocks whether to include its position within its block, which helps only if all texts have the same
+     *     layout
      */
     record Position(boolean blocks) implements Columns {
-        /** With blocks. */
+        /** Creates the family with block positions. */
         public Position() {
             this(true);
         }
@@ -158,7 +191,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** What the paragraphs before and after it look like. */
+    /** The form of the previous and next paragraphs. */
     record Neighbours() implements Columns {
         @Override
         public String line() {
@@ -176,7 +209,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** How many of its words are those by which sites speak of themselves: subscribe, watch, photo. */
+    /** Counts of words that are typical of boilerplate, such as subscribe, watch and photo. */
     record Cues() implements Columns {
         @Override
         public String line() {
@@ -194,7 +227,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** The run of headlines it stands in, if it looks like one. */
+    /** The run of consecutive headline-like paragraphs that the paragraph belongs to, if any. */
     record Runs() implements Columns {
         @Override
         public String line() {
@@ -212,7 +245,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** Whether other paragraphs of the article say the same. */
+    /** Whether other paragraphs of the article repeat the text. */
     record Repetition() implements Columns {
         @Override
         public String line() {
@@ -231,8 +264,8 @@ public sealed interface FeatureFamily {
     }
 
     /**
-     * What it has in common with the rest of the article by its content words, weighted by idf if there is a lexicon; and
-     * whether it uses names that nobody has introduced.
+     * The overlap of content words with the rest of the article, weighted by IDF if there is a lexicon, and the use of
+     * names that the article has not introduced.
      */
     record Cohesion() implements Columns {
         @Override
@@ -251,7 +284,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** What it has in common with the rest of the article by learned vectors of words. */
+    /** The similarity to the rest of the article, measured with word vectors. */
     record Meaning() implements Columns {
         @Override
         public String line() {
@@ -266,7 +299,7 @@ public sealed interface FeatureFamily {
         @Override
         public void requireKnowledge(Knowledge knowledge) {
             if (knowledge.lexicon().isEmpty() || knowledge.lexicon().get().dimensions() == 0) {
-                throw new IllegalArgumentException("the recipe wants a lexicon with vectors");
+                throw new IllegalArgumentException("the recipe requires a lexicon with vectors");
             }
         }
 
@@ -276,7 +309,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** The passage of one to four paragraphs around it that has least in common with the rest of the article. */
+    /** The surrounding passage of one to four paragraphs that is least similar to the rest of the article. */
     record Passages() implements Columns {
         @Override
         public String line() {
@@ -299,7 +332,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** In how many other articles the same line was seen. */
+    /** The number of other articles that contain the same line. */
     record SiteMemory() implements Columns {
         @Override
         public String line() {
@@ -314,7 +347,7 @@ public sealed interface FeatureFamily {
         @Override
         public void requireKnowledge(Knowledge knowledge) {
             if (knowledge.memory().isEmpty()) {
-                throw new IllegalArgumentException("the recipe wants a memory of lines");
+                throw new IllegalArgumentException("the recipe requires a line memory");
             }
         }
 
@@ -325,14 +358,21 @@ public sealed interface FeatureFamily {
     }
 
     /**
-     * What linear models of the words alone say of the paragraph, of the article and of the paragraphs around.
+     * The scores of linear n-gram models for the paragraph, its article and its neighbours.
      *
-     * @param names the names of the scores, as {@link TextScorer#names()} has them; letters, digits and hyphens
-     * @param article the names of those that give further columns: the mean over the article, how far the paragraph is from
-     *     it, the mean over the article's beginning, and the score of all its words together
-     * @param around the names of those that are columns of the paragraphs before and after too, pressed into -1 to 1
+     * @param names the names of the scores, as in {@link TextScorer#names()}; letters, digits and hyphens only
+     * @param article the scores that add four article-level columns: the mean, the paragraph's deviation from it, the
+     *     mean over the lead, and the score of the whole text
+     * @param around the scores that add columns for the previous and next paragraphs, squashed to the range -1 to 1
      */
     record TextScores(List<String> names, List<String> article, List<String> around) implements Columns {
+        /**
+         * Validates and copies the lists.
+         *
+         * @param names the names of the scores, at least one
+         * @param article a subset of the names
+         * @param around a subset of the names
+         */
         public TextScores {
             names = List.copyOf(names);
             article = List.copyOf(article);
@@ -367,7 +407,7 @@ public sealed interface FeatureFamily {
                     : knowledge.scorer().get().names();
             if (!known.equals(names)) {
                 throw new IllegalArgumentException(
-                        "the recipe wants the text scores " + names + ", there are " + known);
+                        "the recipe requires the text scores " + names + ", but found " + known);
             }
         }
 

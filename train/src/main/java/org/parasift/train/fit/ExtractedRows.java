@@ -13,8 +13,8 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 
 /**
- * Labelled rows whose features are extracted once, to be fitted as a whole and in parts, as when folds are held out. A part
- * gives the same model, bit for bit, as {@link Fitter#fit} makes of its rows.
+ * Labelled rows whose features are extracted once and reused to train on different subsets, such as cross-validation
+ * folds. Training on a subset gives the same model, bit for bit, as {@link Fitter#fit} on those rows. Thread-safe.
  */
 public final class ExtractedRows {
     private final List<Example> examples;
@@ -27,9 +27,10 @@ public final class ExtractedRows {
     private final IdentityHashMap<Example, Integer> numbers = new IdentityHashMap<>();
 
     /**
-     * Extracts features.
+     * Extracts the features of all rows.
      *
-     * @param examples rows that count, those of an article together, of two labels or more
+     * @param examples the training rows, grouped by article, with two or more labels
+     * @param recipe the features to extract
      */
     public ExtractedRows(List<Example> examples, FeatureRecipe recipe) {
         this.examples = List.copyOf(examples);
@@ -116,7 +117,12 @@ public final class ExtractedRows {
         return Collections.unmodifiableMap(provenance.getOrDefault(trainer, Map.of()));
     }
 
-    /** The names of a model's strongest features by their keys, as {@link StrongestFeatures} finds them. */
+    /**
+     * Finds the names of a model's highest-weighted features; see {@link StrongestFeatures}.
+     *
+     * @param model a model trained on these rows
+     * @return the names by feature key
+     */
     public Map<Long, String> names(Model model) {
         Set<Long> strongest = StrongestFeatures.keys(model);
         boolean[] wanted = new boolean[counts.columns()];

@@ -13,13 +13,13 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
 
 /**
- * Fits a linear model to labelled rows and checks that it gives them the same probabilities after it was exported.
- * Deterministic: the same rows, recipe, trainer and seed give the same model, bit for bit.
+ * Trains a model on labelled rows and checks that the exported model reproduces the trained probabilities. The same
+ * rows, recipe, trainer and seed give the same model, bit for bit.
  */
 public final class Fitter {
     /**
-     * Texts that a model is checked with whenever it is loaded, see {@link Model#withGolden}. They were written for this, so no
-     * training data is in the model file.
+     * Texts whose probabilities are checked each time a model is loaded; see {@link Model#withGolden}. They are
+     * synthetic, so that the check stores no training data in the model file.
      */
     public static final List<String> GOLDEN = List.of(
             "The foreign minister said on Tuesday that talks with the neighbouring country would go on.",
@@ -29,16 +29,20 @@ public final class Fitter {
     private Fitter() {}
 
     /**
-     * Fits a model.
+     * Trains a model.
      *
-     * @param examples rows that count, of two labels or more
-     * @throws ParityException if the exported model does not score as the fitted one
+     * @param examples the training rows, grouped by article, with two or more labels
+     * @param recipe the features to extract
+     * @param trainer the trainer and its settings
+     * @param seed the random seed
+     * @return the model
+     * @throws ParityException if the exported model does not reproduce the trained model's probabilities
      */
     public static Model fit(List<Example> examples, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
         return new ExtractedRows(examples, recipe).fit(trainer, seed);
     }
 
-    /** The version of Parasift, and those of the libraries that do the fitting. */
+    /** {@return the versions of Parasift and Tribuo as manifest entries} */
     public static SortedMap<String, String> versions() {
         Properties own = new Properties();
         try (InputStream in = Fitter.class.getResourceAsStream("/org/parasift/train/version.properties")) {

@@ -7,18 +7,19 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
 
 /**
- * Calibrates probabilities by the rising step function that is nearest to the labels, found by pooling adjacent violators (Ayer and others, 1955; for classifiers
- * Zadrozny and Elkan, 2002), with straight lines between the middles of its steps. One row with the label below all others
- * and one without it above them are added, so that no probability becomes 0 or 1.
+ * Calibrates probabilities by isotonic regression, using the pool-adjacent-violators algorithm (Ayer et al., 1955;
+ * Zadrozny and Elkan, 2002) and linear interpolation between the centres of the steps. A positive row is added below
+ * all others and a negative row above them, so no calibrated probability is 0 or 1.
  */
 public final class IsotonicRegression {
     private IsotonicRegression() {}
 
     /**
-     * The curve.
+     * Fits a calibration curve.
      *
-     * @param probability of each row, in [0,1]; at least one row
-     * @param truth whether the row has the label
+     * @param probability the predicted probability of each row, in [0, 1]; at least one row
+     * @param truth whether each row has the label
+     * @return the calibration
      */
     public static Calibration.Isotonic fit(double[] probability, boolean[] truth) {
         double[] all = Arrays.stream(probability).sorted().toArray();

@@ -2,21 +2,26 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 
-/** Numbers the keys of features from 0, in the order in which they are first seen: a hash table with open addressing. */
+/** Assigns consecutive numbers from 0 to feature keys, in order of first occurrence. Not thread-safe. */
 public final class KeyNumbers {
     private long[] keys = new long[1 << 11];
 
-    /** One more than the number of the key that is there; 0 if none is. Twice as many as keys fit. */
+    /** An open-addressing table, at most half full. A slot holds a key's number plus one, or 0 if it is empty. */
     private int[] slots = new int[1 << 12];
 
     private int size;
 
-    /** How many different keys have been seen. */
+    /** {@return the number of distinct keys} */
     public int size() {
         return size;
     }
 
-    /** The number of a key; of a new one the next. */
+    /**
+     * Returns the number of a key, assigning the next one if the key is new.
+     *
+     * @param key the feature key
+     * @return its number
+     */
     public int number(long key) {
         int slot = slot(key);
         if (slots[slot] == 0) {
@@ -47,7 +52,7 @@ public final class KeyNumbers {
         }
     }
 
-    /** All keys in unsigned order. */
+    /** {@return all keys in ascending unsigned order} */
     public long[] sorted() {
         long[] sorted = Arrays.copyOf(keys, size);
         flipSigns(sorted);

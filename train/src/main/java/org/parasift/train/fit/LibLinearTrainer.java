@@ -31,8 +31,8 @@ final class LibLinearTrainer {
      */
     static LinearFit train(TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
         if (rows.weight != null) {
-            throw new IllegalStateException(spec + " was not solved in " + DualSolver.MOST_PASSES
-                    + " passes, and LibLinear itself cannot weigh " + rows.size() + " rows");
+            throw new IllegalStateException(spec + " did not converge in " + DualSolver.MOST_PASSES
+                    + " passes, and the LibLinear fallback does not support weighted rows");
         }
         SolverType solver =
                 spec.loss() == TrainerSpec.LibLinear.Loss.SVM ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;

@@ -1,10 +1,16 @@
 package org.parasift.train.fit;
 
-/** An exported model does not score a training row as the trained one does. A fault in this program, never of the data. */
+/**
+ * Thrown if an exported model does not reproduce the trained model's probabilities. This indicates a bug, not bad data.
+ */
 public final class ParityException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** With a message that names the row, the label and both probabilities. */
+    /**
+     * Creates the exception.
+     *
+     * @param message the row, the label and both probabilities
+     */
     public ParityException(String message) {
         super(message);
     }

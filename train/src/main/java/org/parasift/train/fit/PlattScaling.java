@@ -3,18 +3,20 @@ package org.parasift.train.fit;
 import org.parasift.classify.Calibration;
 
 /**
- * Calibrates scores by a logistic curve, {@code logistic(slope * margin + intercept)}, fitted by Newton's method with backtracking
- * and softened targets (Lin, Lin and Weng, A note on Platt's probabilistic outputs for support vector machines, 2007).
+ * Calibrates scores with the curve {@code logistic(slope * margin + intercept)}. It is fitted by Newton's method with
+ * backtracking and smoothed targets (Lin, Lin and Weng, A note on Platt's probabilistic outputs for support vector
+ * machines, 2007).
  */
 public final class PlattScaling {
     private PlattScaling() {}
 
     /**
-     * The slope and intercept under which the labels are most probable.
+     * Finds the maximum-likelihood slope and intercept.
      *
-     * @param margin a score of each row, such as log-odds; finite
-     * @param truth whether the row has the label
-     * @throws IllegalArgumentException if the scores do not rise with the label
+     * @param margin a finite score for each row, such as its log-odds
+     * @param truth whether each row has the label
+     * @return the calibration
+     * @throws IllegalArgumentException if higher scores do not make the label more likely
      */
     public static Calibration.Platt fit(double[] margin, boolean[] truth) {
         double[] line = line(margin, truth);

@@ -20,8 +20,8 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.train.corpus.Example;
 
 /**
- * Finds readable names for a model's strongest features, of which the model itself has only the keys. It extracts the names of all
- * features of the training rows, and so notices if two names have the same key.
+ * Recovers the names of a model's highest-weighted features, for which the model has only keys. It extracts the names
+ * of all features of the given rows, which also detects key collisions.
  */
 public final class StrongestFeatures {
     /** How many features of each label are named. */
@@ -30,10 +30,12 @@ public final class StrongestFeatures {
     private StrongestFeatures() {}
 
     /**
-     * The names by their keys.
+     * Finds the names of the 100 highest-weighted features of each label.
      *
-     * @param examples the rows that the model was trained on
-     * @throws FeatureCollisionException if two names seen in the rows have the same key
+     * @param model a linear model
+     * @param examples the rows that it was trained on
+     * @return the names by feature key
+     * @throws FeatureCollisionException if two names in the rows have the same key
      */
     public static Map<Long, String> names(Model model, List<Example> examples) {
         return names(model.recipe(), keys(model), examples);

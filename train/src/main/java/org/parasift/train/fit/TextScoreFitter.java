@@ -7,8 +7,8 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.train.corpus.Example;
 
 /**
- * Fits a text score: a linear model of the words alone, whose log-odds of the second of two labels are a column of tree models.
- * Features are extracted once and can then be fitted on any part of the rows.
+ * Trains a text score: a binary linear model over n-grams whose log-odds are used as a feature of tree models. Features
+ * are extracted once and reused for any subset of the rows.
  */
 public final class TextScoreFitter {
     private static final TrainerSpec PARAGRAPHS = new TrainerSpec.Logistic(3, 0.3, 1e-3);
@@ -25,13 +25,13 @@ public final class TextScoreFitter {
     private final boolean byRarity;
 
     /**
-     * A fitter.
+     * Extracts the features of all rows.
      *
-     * @param name of the score
-     * @param labels the two labels; the score speaks for the second
-     * @param examples the rows, those of one article together
-     * @param weight of each row
-     * @param extractor of the bag features
+     * @param name the name of the score
+     * @param labels the two labels; a positive score favours the second
+     * @param examples the rows, grouped by article
+     * @param weight the weight of each row
+     * @param extractor the extractor of the sparse features
      */
     public TextScoreFitter(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
@@ -57,24 +57,28 @@ public final class TextScoreFitter {
     }
 
     /**
-     * A fitter for rows that are whole articles. It uses L2-regularized logistic regression over counts multiplied by the idf of
-     * each word; the idf is then multiplied into the weights, so the score reads plain counts.
+     * Creates a fitter for rows that are whole articles; the parameters are those of the constructor. It trains
+     * L2-regularized logistic regression on counts multiplied by IDF, then folds the IDF into the weights so that the
+     * score takes plain counts.
      */
     public static TextScoreFitter ofArticles(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
         return new TextScoreFitter(name, labels, examples, weight, extractor, ARTICLES, true);
     }
 
-    /** The number of rows. */
+    /** {@return the number of rows} */
     public int size() {
         return rows.size();
     }
 
     /**
-     * Fits the score on some of the rows.
+     * Trains the score on a subset of the rows.
      *
-     * @throws TooFewRowsException if all of them have the same label
-     * @throws IllegalStateException if LibLinear's problem is not solved in time
+     * @param chosen the indexes of the rows
+     * @param seed the random seed
+     * @return the trained score
+     * @throws TooFewRowsException if the rows have only one label
+     * @throws IllegalStateException if the solver does not converge
      */
     public Score fit(int[] chosen, long seed) {
         int second = 0;
@@ -99,6 +103,7 @@ public final class TextScoreFitter {
         return new Score(name, part * (fitted.bias[1] - fitted.bias[0]), rows.keys, weights);
     }
 
+    /** A trained score, to be combined with others by {@link TextScoreFitter#together}. */
     public static final class Score {
         private final String name;
         private final double bias;
@@ -113,7 +118,12 @@ public final class TextScoreFitter {
         }
     }
 
-    /** Several scores over one table of features; those without any weight are left out. */
+    /**
+     * Combines scores into one weight table, omitting features whose weights are all zero.
+     *
+     * @param scores the trained scores
+     * @return the combined scorer
+     */
     public static TextScores together(List<Score> scores) {
         KeyNumbers weighty = new KeyNumbers();
         for (Score score : scores) {

@@ -1,9 +1,14 @@
 package org.parasift.train.fit;
 
-/** There is nothing to learn from: no row of a label, no article to make others of. The message says what there is. */
+/** Thrown if the training data is insufficient, for example if a label has no rows. */
 public final class TooFewRowsException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    /**
+     * Creates the exception.
+     *
+     * @param message what was found and what is required
+     */
     public TooFewRowsException(String message) {
         super(message);
     }

@@ -8,18 +8,20 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * A trainer with its settings, written as {@code name(setting=value,…)}: {@code logistic(epochs=5)}. Settings that are left out
- * have their usual values; {@link #parse} and {@code toString} are inverse.
+ * A trainer and its settings. The built-in solvers are written as {@code name(setting=value,…)}, for example {@code
+ * logistic(epochs=5)}; {@link #parse} reads that form and {@code toString} writes it. Omitted settings have their
+ * default values.
  */
 public sealed interface TrainerSpec {
+    /** The default solver: logistic regression with 5 epochs. */
     TrainerSpec USUAL = new Logistic(5, 1.0, 0.1);
 
     /**
-     * Multinomial logistic regression by stochastic gradient descent with AdaGrad.
+     * Multinomial logistic regression, trained by stochastic gradient descent with AdaGrad.
      *
-     * @param epochs passes over the rows, at least 1
-     * @param rate initial learning rate, positive
-     * @param epsilon what AdaGrad adds to its divisors, positive
+     * @param epochs the number of passes over the rows, at least 1
+     * @param rate the initial learning rate, positive
+     * @param epsilon the constant that AdaGrad adds to its denominator, positive
      */
     record Logistic(int epochs, double rate, double epsilon) implements TrainerSpec {
         public Logistic {
@@ -35,15 +37,15 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * LibLinear, one label against the rest, with L2 regularization.
+     * A one-vs-rest linear classifier with L2 regularization, as in LibLinear.
      *
-     * @param loss what it minimizes; {@code svm} gets its probabilities by Platt scaling on held-out folds
-     * @param cost weight of the loss against the regularization, positive
-     * @param eps when to stop, positive
-     * @param balanced whether rows of rare labels weigh more, in inverse proportion
+     * @param loss the loss function; an SVM gets its probabilities from Platt scaling on held-out folds
+     * @param cost the inverse regularization strength, positive
+     * @param eps the stopping tolerance, positive
+     * @param balanced whether to weight rows in inverse proportion to the frequency of their label
      */
     record LibLinear(Loss loss, double cost, double eps, boolean balanced) implements TrainerSpec {
-        /** What is minimized. */
+        /** The loss function. */
         public enum Loss {
             /** Logistic loss. */
             LOGISTIC,
@@ -66,7 +68,7 @@ public sealed interface TrainerSpec {
     /**
      * Multinomial naive Bayes with uniform priors.
      *
-     * @param alpha smoothing, positive
+     * @param alpha the additive smoothing constant, positive
      */
     record NaiveBayes(double alpha) implements TrainerSpec {
         public NaiveBayes {
@@ -93,9 +95,11 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * Reads a trainer and its settings.
+     * Parses a solver and its settings.
      *
-     * @throws IllegalArgumentException naming what is wrong and what was expected
+     * @param text a description such as {@code liblinear(loss=svm,cost=0.3)}
+     * @return the trainer
+     * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static TrainerSpec parse(String text) {
         int bracket = text.indexOf('(');
@@ -125,10 +129,11 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * Reads a trainer whose settings may have several values, parted by {@code |}, and gives all combinations, the last
-     * setting changing fastest: {@code liblinear(loss=svm,cost=0.3|1)} are two.
+     * Parses a grid of settings, in which alternative values are separated by vertical bars.
      *
-     * @throws IllegalArgumentException naming what is wrong and what was expected
+     * @param text a description such as {@code liblinear(loss=svm,cost=0.3|1)}
+     * @return all combinations, with the last setting varying fastest
+     * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static List<TrainerSpec> parseAll(String text) {
         int bar = text.indexOf('|');
@@ -156,7 +161,7 @@ public sealed interface TrainerSpec {
         }
     }
 
-    /** The settings between the brackets. */
+    /** Parses the settings between the parentheses. */
     final class Settings {
         private final Map<String, String> values = new TreeMap<>();
 
@@ -165,7 +170,7 @@ public sealed interface TrainerSpec {
                 return;
             }
             if (!text.endsWith(")")) {
-                throw new IllegalArgumentException("trainer '" + text + "' (expected a closing bracket at its end)");
+                throw new IllegalArgumentException("trainer '" + text + "' (expected a closing parenthesis at the end)");
             }
             for (String setting : text.substring(bracket + 1, text.length() - 1).split(",", -1)) {
                 int equals = setting.indexOf('=');
@@ -193,7 +198,7 @@ public sealed interface TrainerSpec {
             }
         }
 
-        /** One of several; the first by name is the usual one. */
+        /** Reads a setting with fixed choices. The default is the first in alphabetical order. */
         private <T> T one(String name, Map<String, T> choices) {
             TreeMap<String, T> sorted = new TreeMap<>(choices);
             String value = values.remove(name);

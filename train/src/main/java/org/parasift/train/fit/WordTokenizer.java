@@ -11,16 +11,16 @@ import org.tribuo.util.tokens.Token.TokenType;
 import org.tribuo.util.tokens.Tokenizer;
 
 /**
- * Our tokenizer as one of Tribuo's, for its text pipelines: words, numbers, ideographs and emoji by UAX #29, no white space
- * or punctuation. The text of a token is what stands in the source, not folded, as Tribuo's own tokenizers have it; every
- * token is of type WORD. For one thread, as all of Tribuo's; {@link #clone} gives another one.
+ * Adapts Parasift's tokenizer to Tribuo's {@code Tokenizer} interface. It returns words, numbers, ideographs and emoji by
+ * UAX #29, all with type WORD, and omits whitespace and punctuation. As with Tribuo's tokenizers, token text is not folded and
+ * an instance is not thread-safe; use {@link #clone} to get one per thread.
  *
  * <pre>{@code
  * new WordTokenizer().split("Iraq's 3,000 troops")  // Iraq's, 3,000, troops
  * }</pre>
  */
 public final class WordTokenizer implements Tokenizer {
-    @Config(description = "Departures from the strict rules.")
+    @Config(description = "Changes to the standard word boundary rules.")
     private EnumSet<Tailoring> tailorings = EnumSet.noneOf(Tailoring.class);
 
     private TokenCursor cursor = org.parasift.token.Tokenizer.standard().cursor();
@@ -31,16 +31,20 @@ public final class WordTokenizer implements Tokenizer {
 
     private boolean atToken;
 
-    /** The strict rules. */
+    /** Creates a tokenizer without tailorings. */
     public WordTokenizer() {}
 
-    /** The strict rules with tailorings over them. */
+    /**
+     * Creates a tokenizer with tailorings.
+     *
+     * @param tailorings the changes to the standard rules
+     */
     public WordTokenizer(Set<Tailoring> tailorings) {
         this.tailorings.addAll(tailorings);
         postConfig();
     }
 
-    /** Called by Tribuo's configuration when it has set the fields. */
+    /** Applies the configured tailorings. OLCUT calls this method after setting the fields. */
     @Override
     public void postConfig() {
         cursor = org.parasift.token.Tokenizer.with(tailorings).cursor();
@@ -57,7 +61,7 @@ public final class WordTokenizer implements Tokenizer {
     @Override
     public boolean advance() {
         if (!ready) {
-            throw new IllegalStateException("reset(text) comes first");
+            throw new IllegalStateException("call reset(text) before advance()");
         }
         atToken = cursor.next();
         return atToken;
@@ -88,7 +92,7 @@ public final class WordTokenizer implements Tokenizer {
 
     private void checkAtToken() {
         if (!atToken) {
-            throw new IllegalStateException("there is a token only after advance() has returned true");
+            throw new IllegalStateException("no current token: advance() has not returned true");
         }
     }
 

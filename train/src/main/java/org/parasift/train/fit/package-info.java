@@ -1,20 +1,18 @@
 /**
- * Fits models to labelled rows. Start with {@link org.parasift.train.fit.Fitter}, which makes a linear
- * {@link org.parasift.classify.Model}. In the order of the work:
+ * Trains models on labelled rows. {@link org.parasift.train.fit.Fitter} is the entry point:
  *
  * <ol>
- *   <li>{@code MatrixExtractor} extracts the features of all rows into a
- *       {@code FeatureMatrix}.
- *   <li>{@code LinearTrainer} fits it by the trainer that a
- *       {@link org.parasift.train.fit.TrainerSpec} describes, which gives a {@code LinearFit}. A new
- *       trainer is a record there and a branch here.
- *   <li>{@link org.parasift.train.fit.StrongestFeatures} finds the names of the features that weigh most.
+ *   <li>{@code MatrixExtractor} extracts the features of all rows into a {@code FeatureMatrix}.
+ *   <li>{@code LinearTrainer} passes it, as a {@code MatrixDataset}, to the Tribuo trainer that a
+ *       {@link org.parasift.train.fit.TrainerSpec} describes: {@link org.parasift.train.fit.SolverTrainer} for Parasift's
+ *       solvers, or the one in a {@link org.parasift.train.fit.TrainerConfig}.
+ *   <li>{@code LinearExport} converts the weights to a {@link org.parasift.classify.Model} and checks its probabilities.
+ *   <li>{@link org.parasift.train.fit.StrongestFeatures} recovers the names of the highest-weighted features.
  * </ol>
  *
- * <p>The models of news articles use two more entries: {@link org.parasift.train.fit.TreeFitter} grows boosted trees with
- * Tribuo's XGBoost, {@link org.parasift.train.fit.TextScoreFitter} fits scores of the words alone.
- * {@link org.parasift.train.fit.PlattScaling} and {@link org.parasift.train.fit.IsotonicRegression} turn scores into calibrated
- * probabilities.
+ * <p>News models also use {@link org.parasift.train.fit.TreeFitter} for boosted trees and
+ * {@link org.parasift.train.fit.TextScoreFitter} for n-gram scores. {@link org.parasift.train.fit.PlattScaling} and
+ * {@link org.parasift.train.fit.IsotonicRegression} calibrate probabilities.
  */
 @NullMarked
 package org.parasift.train.fit;

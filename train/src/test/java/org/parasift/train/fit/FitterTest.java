@@ -117,7 +117,7 @@ class FitterTest {
                     logistic(cost=1)    | setting 'cost' (expected only settings that this trainer has)
                     liblinear(loss=max) | setting loss=max (expected logistic or svm)
                     liblinear(cost=-1)  | setting cost=-1.0 (expected a positive number)
-                    naive-bayes(alpha   | trainer 'naive-bayes(alpha' (expected a closing bracket at its end)
+                    naive-bayes(alpha   | trainer 'naive-bayes(alpha' (expected a closing parenthesis at the end)
                     naive-bayes(alpha)  | setting 'alpha' (expected name=value)
                     """)
     void wrongTrainersAreTold(String text, String message) {
