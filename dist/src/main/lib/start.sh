@@ -125,9 +125,10 @@ start() {
     ! is_short "$@" || compiler=-XX:TieredStopAtLevel=1
     heap=
     case ${1:-} in
-        # Training fills arrays of many megabytes: a heap that begins large, and copies none of them, spares it most collections.
+        # Training allocates large arrays. Put them straight into the old generation, and grow the heap only as needed.
+        # The JVM warns on standard output if a small heap cannot hold a young generation of this size.
         train)
-            heap='-XX:InitialRAMPercentage=10 -XX:PretenureSizeThreshold=1m'
+            heap='-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off'
             # Weights are read at random, which takes up to a tenth less time with large pages; Linux may give them to who asks.
             ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || heap="$heap -XX:+UseTransparentHugePages"
             ;;

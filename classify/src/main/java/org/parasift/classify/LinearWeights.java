@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.weights.InlineWeights;
 import org.parasift.classify.internal.weights.Quantization;
@@ -42,7 +43,7 @@ final class LinearWeights implements Scorer {
      * @param bytes what the scales of the columns are multiplied with to give the weights; null if there are none
      */
     LinearWeights(double[] bias, long[] keys, float[] weights, byte @Nullable [] bytes, Quantization quantization) {
-        requireValid(bias, keys, weights);
+        requireValid(bias, keys, weights, 0);
         this.bias = bias.clone();
         this.keys = keys;
         this.weights = new float[weights.length + bias.length];
@@ -55,6 +56,17 @@ final class LinearWeights implements Scorer {
             this.inline = null;
             this.table = KeyTable.of(keys, quantization.keyBits());
         }
+    }
+
+    /** Takes ownership of weights that already start with the row of zeros. */
+    private LinearWeights(double[] bias, long[] keys, float[] padded) {
+        requireValid(bias, keys, padded, 1);
+        this.bias = bias.clone();
+        this.keys = keys;
+        this.weights = padded;
+        this.quantization = Quantization.NONE;
+        this.inline = null;
+        this.table = KeyTable.of(keys);
     }
 
     private LinearWeights(LinearWeights same, KeyTable table) {
@@ -78,17 +90,23 @@ final class LinearWeights implements Scorer {
             throw new IllegalArgumentException(
                     weights.length + " weights for " + keys.length + " features of " + columns + " columns");
         }
+        return sorted(bias, keys, i -> weights[i]);
+    }
+
+    /** Sorts rows by key, reading the weight of a row and column from index {@code row * bias.length + column}. */
+    static LinearWeights sorted(double[] bias, long[] keys, IntToDoubleFunction weights) {
+        int columns = bias.length;
         int[] order = KeyTable.order(keys);
         long[] sortedKeys = new long[keys.length];
-        float[] sortedWeights = new float[weights.length];
+        float[] padded = new float[Math.multiplyExact(keys.length + 1, columns)];
         for (int i = 0; i < keys.length; i++) {
             int row = order[i];
             sortedKeys[i] = keys[row];
             for (int c = 0; c < columns; c++) {
-                sortedWeights[i * columns + c] = (float) weights[row * columns + c];
+                padded[(i + 1) * columns + c] = (float) weights.applyAsDouble(row * columns + c);
             }
         }
-        return new LinearWeights(bias, sortedKeys, sortedWeights, Quantization.NONE);
+        return new LinearWeights(bias, sortedKeys, padded);
     }
 
     /** The same weights with the table of these idf weights if they are of the same keys: one look-up serves both. */
@@ -249,8 +267,8 @@ final class LinearWeights implements Scorer {
         into[column + 3] = d;
     }
 
-    private static void requireValid(double[] bias, long[] keys, float[] weights) {
-        if (bias.length == 0 || weights.length != (long) keys.length * bias.length) {
+    private static void requireValid(double[] bias, long[] keys, float[] weights, int zeroRows) {
+        if (bias.length == 0 || weights.length != ((long) keys.length + zeroRows) * bias.length) {
             throw new IllegalArgumentException(
                     weights.length + " weights for " + keys.length + " rows of " + bias.length + " columns");
         }

@@ -22,9 +22,9 @@ final class BinaryDescent implements Descent {
     }
 
     @Override
-    public void copy(int column, double[] into, int at) {
-        into[at] = -state[2 * column];
-        into[at + 1] = state[2 * column];
+    public Weights weights() {
+        double[] pairs = state;
+        return (column, label) -> label == 0 ? -pairs[2 * column] : pairs[2 * column];
     }
 
     @Override

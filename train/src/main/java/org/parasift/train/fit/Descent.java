@@ -7,6 +7,11 @@ package org.parasift.train.fit;
 interface Descent {
     void step(int row, int truth);
 
-    /** Copies a column's weights of all labels. */
-    void copy(int column, double[] into, int at);
+    /** Returns the weights after the last step, in a form that does not keep the matrix in memory. */
+    Weights weights();
+
+    /** The weights by {@link SolverMatrix} column and label. */
+    interface Weights {
+        double of(int column, int label);
+    }
 }

@@ -97,7 +97,8 @@ public final class ExtractedRows {
         }
         int[] chosen = part.stream().mapToInt(numbers::get).toArray();
         MatrixExtractor.Extracted rows = MatrixExtractor.weigh(part, counts.part(chosen, labels(part)), recipe);
-        return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
+        return LinearExport.model(
+                LinearTrainer.trained(trainer, rows.rows(), seed).fit(), rows, recipe);
     }
 
     private Optional<BoostedTrainer.Trained> boosted(List<Example> rows, TrainerSpec trainer) {

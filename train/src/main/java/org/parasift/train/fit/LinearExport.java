@@ -4,10 +4,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.parasift.classify.LinearModels;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Session;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Knowledge;
 import org.parasift.train.corpus.Example;
 
 /** Exports fitted weights as a {@link Model}, and checks that both give the same probabilities. */
@@ -17,37 +19,29 @@ final class LinearExport {
 
     private LinearExport() {}
 
-    /** The exported model; features whose weights are all 0 are left out. */
-    static Model model(LinearFit fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
+    /** Returns the exported model, without the features whose weights are all 0. */
+    static Model model(LinearScorer fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
         List<String> labels = extracted.rows().labels;
+        int count = labels.size();
         long[] all = extracted.rows().keys;
-        long[] keys = all;
-        double[] weights = fitted.weights;
         int[] kept = IntStream.range(0, all.length)
-                .filter(column -> hasWeight(fitted.weights, column * labels.size(), labels.size()))
+                .filter(column -> hasWeight(fitted, column, count))
                 .toArray();
-        if (kept.length < all.length) {
-            keys = Arrays.stream(kept).mapToLong(column -> all[column]).toArray();
-            weights = new double[kept.length * labels.size()];
-            for (int i = 0; i < kept.length; i++) {
-                System.arraycopy(fitted.weights, kept[i] * labels.size(), weights, i * labels.size(), labels.size());
-            }
-        }
-        return extracted.idf().isPresent()
-                ? Model.linear(
-                        recipe,
-                        labels,
-                        fitted.link,
-                        fitted.bias,
-                        keys,
-                        weights,
-                        extracted.idf().get())
-                : Model.linear(recipe, labels, fitted.link, fitted.bias, keys, weights);
+        return LinearModels.of(
+                recipe,
+                labels,
+                fitted.link(),
+                fitted.biases(),
+                kept.length == all.length
+                        ? all
+                        : Arrays.stream(kept).mapToLong(column -> all[column]).toArray(),
+                i -> fitted.weight(kept[i / count], i % count),
+                extracted.idf().map(idf -> Knowledge.NONE.with(idf)).orElse(Knowledge.NONE));
     }
 
-    private static boolean hasWeight(double[] weights, int from, int count) {
-        for (int i = from; i < from + count; i++) {
-            if (weights[i] != 0) {
+    private static boolean hasWeight(LinearScorer fitted, int column, int labels) {
+        for (int label = 0; label < labels; label++) {
+            if (fitted.weight(column, label) != 0) {
                 return true;
             }
         }
@@ -60,7 +54,7 @@ final class LinearExport {
      * @throws ParityException if one differs by more than the tolerance
      */
     static void requireParity(
-            LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
+            LinearScorer fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
         int[] bounds = FeatureMatrix.parts(rows.group);
         IntStream.range(0, bounds.length - 1).parallel().forEach(p -> {

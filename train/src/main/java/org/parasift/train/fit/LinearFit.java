@@ -3,8 +3,8 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import org.parasift.classify.Link;
 
-/** A fitted linear model: scores are {@code bias + sum of value * weight}, probabilities the link of them. */
-final class LinearFit {
+/** A trained linear model with its weights in one table. */
+final class LinearFit implements LinearScorer {
     final Link link;
 
     /** Of each label. */
@@ -32,20 +32,31 @@ final class LinearFit {
         return new LinearFit(link, bias, weights);
     }
 
-    double[] scores(FeatureMatrix rows, int row) {
-        double[] scores = bias.clone();
-        for (int i = rows.start[row]; i < rows.start[row + 1]; i++) {
-            int at = rows.column[i] * scores.length;
-            for (int l = 0; l < scores.length; l++) {
-                scores[l] += rows.value[i] * weights[at + l];
-            }
+    /** Returns a scorer as a table, copying its weights unless it is one already. */
+    static LinearFit of(LinearScorer scorer, int columns) {
+        if (scorer instanceof LinearFit fit) {
+            return fit;
         }
-        return scores;
+        double[] bias = scorer.biases();
+        return of(
+                scorer.link(),
+                bias.length,
+                columns,
+                (label, column) -> column == columns ? bias[label] : scorer.weight(column, label));
     }
 
-    double[] probabilities(FeatureMatrix rows, int row) {
-        double[] probabilities = scores(rows, row);
-        link.apply(probabilities);
-        return probabilities;
+    @Override
+    public Link link() {
+        return link;
+    }
+
+    @Override
+    public double[] biases() {
+        return bias.clone();
+    }
+
+    @Override
+    public double weight(int column, int label) {
+        return weights[column * bias.length + label];
     }
 }

@@ -1,5 +1,6 @@
 package org.parasift.train.fit;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
@@ -15,7 +16,7 @@ import org.parasift.classify.Link;
 final class LogisticTrainer {
     private LogisticTrainer() {}
 
-    static LinearFit train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
+    static LinearScorer train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
         int labels = rows.labels.size();
         SolverMatrix matrix = new SolverMatrix(rows);
         Descent descent = labels == 2 ? new BinaryDescent(spec, matrix) : new MultinomialDescent(spec, matrix, labels);
@@ -32,12 +33,29 @@ final class LogisticTrainer {
                 descent.step(row, rows.label[row]);
             }
         }
-        double[] bias = new double[labels];
-        double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
-        for (int c = 0; c < rows.columns(); c++) {
-            descent.copy(matrix.column(c), weights, c * labels);
+        int[] columns = IntStream.range(0, rows.columns()).map(matrix::column).toArray();
+        return new Solution(descent.weights(), columns, matrix.columns(), labels);
+    }
+
+    /** Keeps the solver's layout: for 20 labels and 1.4 million features, a table of doubles would take 224 MB. */
+    @SuppressWarnings("ArrayRecordComponent") // private and never compared
+    private record Solution(Descent.Weights weights, int[] columns, int biasColumn, int labels)
+            implements LinearScorer {
+        @Override
+        public Link link() {
+            return Link.SOFTMAX;
         }
-        descent.copy(matrix.columns(), bias, 0);
-        return new LinearFit(Link.SOFTMAX, bias, weights);
+
+        @Override
+        public double[] biases() {
+            double[] biases = new double[labels];
+            Arrays.setAll(biases, label -> weights.of(biasColumn, label));
+            return biases;
+        }
+
+        @Override
+        public double weight(int column, int label) {
+            return weights.of(columns[column], label);
+        }
     }
 }

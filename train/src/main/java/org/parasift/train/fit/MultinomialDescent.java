@@ -43,10 +43,10 @@ final class MultinomialDescent implements Descent {
     }
 
     @Override
-    public void copy(int column, double[] into, int at) {
-        for (int l = 0; l < labels; l++) {
-            into[at + l] = state[stride * column + l];
-        }
+    public Weights weights() {
+        float[] all = state;
+        int width = stride;
+        return (column, label) -> all[width * column + label];
     }
 
     @Override
@@ -201,12 +201,22 @@ final class MultinomialDescent implements Descent {
         }
         double sum = 0;
         for (int l = 0; l < labels; l++) {
-            gradient[l] = (float) StrictMath.exp(gradient[l] - max);
+            gradient[l] = exp(gradient[l] - max);
             sum += gradient[l];
         }
         for (int l = 0; l < labels; l++) {
             gradient[l] = (float) (((l == truth ? 1 : 0) - gradient[l] / sum) * weight);
         }
+    }
+
+    /**
+     * Returns {@code (float) StrictMath.exp(x)}, which on JDK 17 is a native call. Both methods are within one ulp of the exact
+     * result, so the intrinsic gives the same float unless it is next to a rounding boundary.
+     */
+    static float exp(float x) {
+        double fast = Math.exp(x);
+        float low = (float) (fast * (1 - 1e-14));
+        return low == (float) (fast * (1 + 1e-14)) ? low : (float) StrictMath.exp(x);
     }
 
     private int gather(int column, float value, int into) {

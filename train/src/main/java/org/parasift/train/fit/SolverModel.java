@@ -39,7 +39,7 @@ import org.tribuo.provenance.ModelProvenance;
 public final class SolverModel extends Model<Label> {
     private static final int VERSION = 0;
 
-    private final LinearFit fit;
+    private final LinearScorer fit;
     private final List<String> labels;
 
     /** Replaces the superclass's feature map, which would take longer to build than the model takes to train. */
@@ -50,14 +50,14 @@ public final class SolverModel extends Model<Label> {
             ModelProvenance provenance,
             Supplier<ImmutableFeatureMap> features,
             ImmutableOutputInfo<Label> outputs,
-            LinearFit fit) {
+            LinearScorer fit) {
         super(name, provenance, new ImmutableFeatureMap(List.<VariableInfo>of()), outputs, true);
         this.fit = fit;
         this.labels = MatrixDataset.labelsOf(outputs.getDomain());
         this.features = features;
     }
 
-    LinearFit fit() {
+    LinearScorer fit() {
         return fit;
     }
 
@@ -69,18 +69,18 @@ public final class SolverModel extends Model<Label> {
     @Override
     public Prediction<Label> predict(Example<Label> example) {
         ImmutableFeatureMap ids = features.get();
-        double[] scores = fit.bias.clone();
+        double[] scores = fit.biases();
         int used = 0;
         for (Feature feature : example) {
             int id = ids.getID(feature.getName());
             if (id >= 0) {
                 used++;
                 for (int l = 0; l < scores.length; l++) {
-                    scores[l] += feature.getValue() * weight(id, l);
+                    scores[l] += feature.getValue() * fit.weight(id, l);
                 }
             }
         }
-        fit.link.apply(scores);
+        fit.link().apply(scores);
         Map<String, Label> all = new LinkedHashMap<>();
         int best = 0;
         for (int l = 0; l < scores.length; l++) {
@@ -107,11 +107,11 @@ public final class SolverModel extends Model<Label> {
         ImmutableFeatureMap ids = features.get();
         Map<String, List<Pair<String, Double>>> byLabel = new LinkedHashMap<>();
         for (int l = 0; l < labels.size(); l++) {
-            List<Pair<String, Double>> terms = new ArrayList<>(List.of(new Pair<>(BIAS_FEATURE, fit.bias[l])));
+            List<Pair<String, Double>> terms = new ArrayList<>(List.of(new Pair<>(BIAS_FEATURE, fit.biases()[l])));
             for (Feature feature : present) {
                 int id = ids.getID(feature.getName());
                 if (id >= 0) {
-                    terms.add(new Pair<>(feature.getName(), feature.getValue() * weight(id, l)));
+                    terms.add(new Pair<>(feature.getName(), feature.getValue() * fit.weight(id, l)));
                 }
             }
             terms.sort(Comparator.comparingDouble((Pair<String, Double> term) -> -Math.abs(term.getB()))
@@ -119,10 +119,6 @@ public final class SolverModel extends Model<Label> {
             byLabel.put(labels.get(l), terms.stream().limit(limit).toList());
         }
         return byLabel;
-    }
-
-    private double weight(int id, int label) {
-        return fit.weights[id * labels.size() + label];
     }
 
     @Override
@@ -137,10 +133,10 @@ public final class SolverModel extends Model<Label> {
         DenseMatrix weights = new DenseMatrix(labels.size(), ids.size() + 1);
         for (int l = 0; l < labels.size(); l++) {
             for (int id = 0; id <= ids.size(); id++) {
-                weights.set(l, id, id < ids.size() ? weight(id, l) : fit.bias[l]);
+                weights.set(l, id, id < ids.size() ? fit.weight(id, l) : fit.biases()[l]);
             }
         }
-        VectorNormalizer link = fit.link == Link.SOFTMAX ? new ExpNormalizer() : new SigmoidNormalizer();
+        VectorNormalizer link = fit.link() == Link.SOFTMAX ? new ExpNormalizer() : new SigmoidNormalizer();
         ModelDataCarrier<Label> metadata =
                 new ModelDataCarrier<>(name, provenance, ids, outputIDInfo, true, provenance.getTribuoVersion());
         return ModelProto.newBuilder()

@@ -170,7 +170,8 @@ public sealed interface TrainerSpec {
                 return;
             }
             if (!text.endsWith(")")) {
-                throw new IllegalArgumentException("trainer '" + text + "' (expected a closing parenthesis at the end)");
+                throw new IllegalArgumentException(
+                        "trainer '" + text + "' (expected a closing parenthesis at the end)");
             }
             for (String setting : text.substring(bracket + 1, text.length() - 1).split(",", -1)) {
                 int equals = setting.indexOf('=');

@@ -15,7 +15,8 @@ public record TreeSpec(
         int rounds, int depth, double rate, double rowShare, double columnShare, double leastCover, double lambda) {
     public TreeSpec {
         if (rounds < 1 || depth < 1 || !(rate > 0)) {
-            throw new IllegalArgumentException("rounds " + rounds + ", depth " + depth + ", rate " + rate + " (expected positive values)");
+            throw new IllegalArgumentException(
+                    "rounds " + rounds + ", depth " + depth + ", rate " + rate + " (expected positive values)");
         }
     }
 

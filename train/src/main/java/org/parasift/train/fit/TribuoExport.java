@@ -56,7 +56,7 @@ final class TribuoExport {
                 .mapToInt(label -> model.getOutputIDInfo().getID(new Label(label)))
                 .toArray();
         if (model instanceof SolverModel own) {
-            return own.fit();
+            return LinearFit.of(own.fit(), rows.columns());
         }
         if (model instanceof LinearSGDModel sgd) {
             DenseMatrix weights = sgd.getWeightsCopy();

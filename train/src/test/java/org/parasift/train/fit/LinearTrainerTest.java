@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.util.HexFormat;
 import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.features.FeatureRecipe;
@@ -60,6 +62,13 @@ class LinearTrainerTest {
                 rows,
                 LibLinearTrainer.train(spec, rows, 9),
                 new LibLinearClassificationTrainer(new LinearClassificationType(LinearType.L2R_LR), 1, 1000, 0.01, 9));
+    }
+
+    @Test
+    void theFastExponentialEqualsStrictMath() {
+        assertThat(new SplittableRandom(1).doubles(1_000_000, -110, 0))
+                .filteredOn(x -> MultinomialDescent.exp(x.floatValue()) != (float) StrictMath.exp(x.floatValue()))
+                .isEmpty();
     }
 
     private static Trainer<Label> logistic() {

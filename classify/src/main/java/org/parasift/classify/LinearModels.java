@@ -1,0 +1,43 @@
+package org.parasift.classify;
+
+import java.util.List;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Knowledge;
+
+/** Creates large linear models without an intermediate array of double-precision weights. */
+public final class LinearModels {
+    private LinearModels() {}
+
+    /**
+     * Creates the same model as {@link Model#linear(FeatureRecipe, List, Link, double[], long[], double[], Knowledge)}, but
+     * reads the weights from a function.
+     *
+     * @param recipe the features to extract
+     * @param labels the labels in sorted order, at least two
+     * @param link how scores become probabilities
+     * @param bias the bias of each label
+     * @param keys the distinct feature keys, in any order
+     * @param weights returns the weight at index {@code feature * labels.size() + label}; it is not retained
+     * @param knowledge the learned data that the recipe requires
+     * @return the model
+     * @throws IllegalArgumentException if the sizes do not match, a key is repeated or a weight is not finite
+     */
+    public static Model of(
+            FeatureRecipe recipe,
+            List<String> labels,
+            Link link,
+            double[] bias,
+            long[] keys,
+            IntToDoubleFunction weights,
+            Knowledge knowledge) {
+        if (labels.size() == 2) { // usually stored as one column of differences, so the array is small
+            double[] all = IntStream.range(0, Math.multiplyExact(keys.length, 2))
+                    .mapToDouble(weights)
+                    .toArray();
+            return Model.linear(recipe, labels, link, bias, keys, all, knowledge);
+        }
+        return new Model(recipe, labels, link, LinearWeights.sorted(bias, keys, weights), knowledge, Model.Extras.NONE);
+    }
+}
