@@ -129,7 +129,7 @@ class OneVsRestTest {
         assertThatThrownBy(() -> LinearTrainer.train(hard, rows.weighing(weights), 1))
                 .as("LibLinear would take no notice of the weights")
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("weigh 300 rows");
+                .hasMessageContaining("does not support weighted rows");
     }
 
     @ParameterizedTest
