@@ -65,6 +65,8 @@ final class DocFiles {
             scraped.append("https://news.example/%s,%s,\"%s\"\n".formatted(i, story.get(0), String.join("\n", story)));
         }
         Files.writeString(here.resolve("scraped.csv"), scraped);
+        Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
+        Files.writeString(here.resolve("pages.jsonl"), pages(random));
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
@@ -118,6 +120,28 @@ final class DocFiles {
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
         }
+    }
+
+    private static String html(List<String> story, List<String> spam) {
+        return "<html lang='en'><title>%1$s</title><nav><a href='/'>Home</a></nav><article><h1>%1$s</h1><p>%2$s</article><footer><p>%3$s</footer></html>"
+                .formatted(story.get(0), String.join("<p>", story.subList(1, story.size())), String.join("<p>", spam));
+    }
+
+    /** Returns JSONL of web pages with their article text. */
+    private static String pages(Random random) {
+        StringBuilder lines = new StringBuilder();
+        for (int i = 0; i < 30; i++) {
+            List<String> story = story(random, i);
+            lines.append(
+                    "{\"id\": \"p%s\", \"site\": \"s%s.example\", \"language\": \"%s\", \"html\": \"%s\", \"body\": \"%s\"}\n"
+                            .formatted(
+                                    i,
+                                    i % 15,
+                                    i % 5 == 0 ? "de" : "en",
+                                    html(story, spam(random, i)),
+                                    String.join("\\n", story)));
+        }
+        return lines.toString();
     }
 
     private static final String[] SUBJECTS = {"sport", "politics", "trade", "travel"};

@@ -33,8 +33,11 @@ class HelpTest {
         Run page = Run.in(root, "", "man", verb);
         assertThat(page.code()).isZero();
         assertThat(page.out())
-                .startsWith(".TH PARASIFT\\-" + verb.toUpperCase(java.util.Locale.ROOT) + " 1 ")
-                .contains("\n.SH NAME\nparasift\\-" + verb + " \\- ", "\n.SH EXAMPLES\n.nf\n", "\n.SH EXIT STATUS\n")
+                .startsWith(".TH PARASIFT\\-" + escaped(verb).toUpperCase(java.util.Locale.ROOT) + " 1 ")
+                .contains(
+                        "\n.SH NAME\nparasift\\-" + escaped(verb) + " \\- ",
+                        "\n.SH EXAMPLES\n.nf\n",
+                        "\n.SH EXIT STATUS\n")
                 .doesNotContain("%%");
         Path groff = Path.of("/usr/bin/groff");
         if (Files.isExecutable(groff)) {
@@ -69,7 +72,7 @@ class HelpTest {
     @Test
     void theProgramHasAManualPageOfItsVerbs() {
         String page = Run.in(root, "", "man").out();
-        verbs().forEach(verb -> assertThat(page).contains("\n.TP\n.B " + verb + "\n"));
+        verbs().forEach(verb -> assertThat(page).contains("\n.TP\n.B " + escaped(verb) + "\n"));
         Run none = Run.in(root, "", "man", "frobnicate");
         assertThat(none.code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(none.err()).contains("no command 'frobnicate' (expected one of clean, ");
@@ -165,6 +168,10 @@ class HelpTest {
         Run run = process(List.of(zsh.toString(), "-f", "-c", setUp));
         assertThat(run.err()).isEmpty();
         assertThat(run.out()).contains("_bash_complete", "_complete_parasift");
+    }
+
+    private static String escaped(String roff) {
+        return roff.replace("-", "\\-");
     }
 
     private String completed(Path script, String... words) throws Exception {

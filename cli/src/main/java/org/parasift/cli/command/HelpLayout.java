@@ -21,6 +21,7 @@ public final class HelpLayout {
 
     private static final List<Group> GROUPS = List.of(
             new Group("Topic options", "--any-subject --subject-threshold"),
+            new Group("Web page options", "--body-only --text-only --markup-model"),
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(
                     "Training options",

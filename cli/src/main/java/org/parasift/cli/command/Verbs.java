@@ -11,7 +11,7 @@ import org.parasift.cli.output.Console;
 public final class Verbs {
     /** All of them, in the order in which the help lists them. */
     public static final List<String> NAMES = List.of(("clean classify explain restore train evaluate compare tune"
-                    + " label agree adapt inspect spark bench help completion man")
+                    + " label agree adapt train-markup inspect spark bench help completion man")
             .split(" ", -1));
 
     /** These tell about other verbs. */
@@ -54,6 +54,7 @@ public final class Verbs {
     public static Callable<Integer> verb(String name, Console console) {
         return switch (name) {
             case "train" -> new TrainCommand().on(console);
+            case "train-markup" -> new TrainMarkupCommand().on(console);
             case "label" -> new LabelCommand().on(console);
             case "agree" -> new AgreeCommand().on(console);
             case "adapt" -> new AdaptCommand().on(console);
