@@ -23,16 +23,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Opens a page on which a person labels articles of a site. */
+/** Serves the labelling page. */
 @Command(
         name = "label",
+        header = "Label articles in your browser.",
         description =
-                "Opens a page in the browser on which a person labels the paragraphs of a site's articles, and adapts the"
-                        + " model to them. Every label is in the file at once; the same command goes on where it was left.",
+                "Opens a local page for labelling paragraphs, and adapts the model as you go. Every label is saved"
+                        + " immediately. Run the same command again to resume.",
         footer = """
 
-                The articles that teach most come first. The file is what adapt, train and evaluate read. The page is for this
-                machine only. Ctrl-C ends; nothing is lost.
+                The most informative articles come first, and articles that the model was trained on come last. \
+                The adapt, train and evaluate commands read the label file. \
+                The page is reachable only from this machine. Press Ctrl-C to stop.
 
                 Examples:
                   parasift label crawl/ -o mysite.csv
@@ -49,8 +51,7 @@ final class LabelCommand extends Verb {
             converter = OptionValues.LabelsPath.class,
             required = true,
             paramLabel = "LABELS.csv",
-            description =
-                    "The labels; a file of this verb is continued. The adapted model stands beside it as LABELS.psm.")
+            description = "Label file to create or continue. The adapted model is written next to it as LABELS.psm.")
     private @Nullable Path output;
 
     @Mixin
@@ -60,20 +61,20 @@ final class LabelCommand extends Verb {
             names = "--sample",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "Of more articles take N at random (default: 500).")
+            description = "Load at most N articles, sampled at random (default: 500).")
     private int sample = 500;
 
-    @Option(names = "--port", paramLabel = "N", description = "Of the page (default: a free one).")
+    @Option(names = "--port", paramLabel = "N", description = "Port to listen on (default: any free port).")
     private int port;
 
-    @Option(names = "--no-browser", description = "Print the address only.")
+    @Option(names = "--no-browser", description = "Print the address without opening a browser.")
     private boolean noBrowser;
 
     @Override
     int run() throws IOException {
         if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
             throw new IOException(
-                    "this Java has no module jdk.httpserver (expected a JDK, or a runtime image with it)");
+                    "this Java runtime lacks the jdk.httpserver module (use a JDK, or a runtime image that includes it)");
         }
         Path labels = Objects.requireNonNull(output);
         Model read = model.readNews(console);
@@ -83,8 +84,8 @@ final class LabelCommand extends Verb {
             throw new InputException(String.join(", ", input.names()), 0, "no article", "at least one");
         }
         if (labelling.replaced() > 0) {
-            console.complain(Figures.count(labelling.replaced(), "article") + " with another text in " + labels
-                    + ", which is shown: the labels there are for it");
+            console.complain("the text of " + Figures.count(labelling.replaced(), "article") + " differs from " + labels
+                    + "; showing the text that was labelled");
         }
         Path adapted = beside(labels);
         try (LabelApi api = new LabelApi(
@@ -97,8 +98,8 @@ final class LabelCommand extends Verb {
                 LabelServer server = LabelServer.start(api, port)) {
             console.say("page      " + server.addressWithToken());
             boolean opened = !noBrowser && console.isTalkOnTerminal() && DesktopBrowser.open(server.addressWithToken());
-            console.say("          " + (opened ? "is opening" : "opens in any browser")
-                    + " on this machine, once; Ctrl-C ends");
+            console.say("          " + (opened ? "opening your browser" : "open it in a browser on this machine")
+                    + "; the link works once; press Ctrl-C to stop");
             api.await();
             console.say("labels    " + api.summary());
         } catch (InterruptedException e) {
@@ -114,20 +115,20 @@ final class LabelCommand extends Verb {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }
         if (articles.seen() > sample) {
-            console.say(
-                    "articles  " + sample + " of " + Figures.grouped(articles.seen()) + ", drawn at random (--sample)");
+            console.say("articles  " + sample + " of " + Figures.grouped(articles.seen())
+                    + ", sampled at random (see --sample)");
         }
         return articles.sources();
     }
 
-    /** {@code mysite.psm} beside {@code mysite.csv}. */
+    /** Returns {@code mysite.psm} for {@code mysite.csv}. */
     private static Path beside(Path labels) {
         String name = labels.getFileName().toString();
         String stem = name.endsWith(CSV) ? name.substring(0, name.length() - CSV.length()) : name;
         return labels.resolveSibling(stem + ".psm");
     }
 
-    /** Replaces the model that these labels have made before, and no other. */
+    /** Writes the model, overwriting only one that was trained from the same label file. */
     private void write(Model result, Path to, Path labels) throws IOException {
         if (Files.exists(to)) {
             String made = "data.sha256." + labels.getFileName();
@@ -138,8 +139,8 @@ final class LabelCommand extends Verb {
                 own = false;
             }
             if (!own) {
-                throw new IOException(to + ": is there already and was not made from " + labels
-                        + " (expected no such file; rename it)");
+                throw new IOException(
+                        to + ": already exists and was not trained from " + labels + "; rename or delete it");
             }
         }
         ModelOption.write(console, result, to);

@@ -10,10 +10,7 @@ import java.util.SplittableRandom;
 import org.parasift.io.document.Document;
 import org.parasift.text.Article;
 
-/**
- * Some articles out of however many, each as likely as any other (reservoir sampling). The same articles in the same order give
- * the same sample.
- */
+/** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
 public final class ArticleSample {
     private final int most;
     private final SplittableRandom random = new SplittableRandom(1);
@@ -54,7 +51,7 @@ public final class ArticleSample {
         return seen;
     }
 
-    /** The articles in the order in which they came; copies under one name once, others of the same name numbered. */
+    /** Returns the sample in input order. Identical copies are merged, and other duplicate IDs are numbered. */
     public Collection<Labelling.Source> sources() {
         drawn.sort(Comparator.comparingLong(Numbered::number));
         Map<String, Labelling.Source> named = new LinkedHashMap<>();
@@ -68,7 +65,7 @@ public final class ArticleSample {
                 name = article.id() + " (" + copy + ")";
             }
             Article unique = new Article(name, article.text(), article.paragraphs());
-            named.putIfAbsent(name, new Labelling.Source(unique, one.source.site()));
+            named.putIfAbsent(name, new Labelling.Source(unique, one.source.site(), one.source.title()));
         }
         return named.values();
     }
@@ -76,6 +73,7 @@ public final class ArticleSample {
     private static Labelling.Source source(Document.Text document) {
         Article own = document.article();
         String name = document.origin().folder() + document.id();
-        return new Labelling.Source(new Article(name, own.text(), own.paragraphs()), document.labelledSite());
+        return new Labelling.Source(
+                new Article(name, own.text(), own.paragraphs()), document.labelledSite(), document.title());
     }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The browser of the person at this machine. */
+/** Opens the user's default browser. */
 public final class DesktopBrowser {
     private DesktopBrowser() {}
 

@@ -29,12 +29,13 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
 
 /**
- * What the page asks, and the answers, as JSON. All texts go out as plain strings; the page puts them in as text. Thread-safe.
+ * Handles the labelling page's JSON requests. Text is returned as plain strings, which the page inserts as text.
+ * Thread-safe.
  */
 public final class LabelApi implements AutoCloseable {
-    /** Where a trained model goes. */
+    /** Saves the adapted model. */
     public interface Output {
-        /** Writes it; the message of what is thrown is shown on the page. */
+        /** Writes the model. The message of an exception is shown on the page. */
         void write(Model model) throws IOException;
     }
 
@@ -43,9 +44,6 @@ public final class LabelApi implements AutoCloseable {
             List.of("teaser", "blurb", "repeat", "byline", "promo", "furniture", "off-topic");
     private static final String SPAM = "spam";
     private static final String ON_TOPIC = "on-topic";
-
-    /** From this probability on the page says that the model is in doubt. */
-    private static final double DOUBT = 0.1;
 
     private static final int SHOWN_CHANGES = 40;
 
@@ -59,11 +57,11 @@ public final class LabelApi implements AutoCloseable {
     private final CountDownLatch end = new CountDownLatch(1);
 
     /**
-     * Ready to answer; labels that are there already are learned in the background.
+     * Creates the API and starts training on any existing labels in the background.
      *
-     * @param file that the labels are in
-     * @param inputs the files and folders that the articles come from, for the commands that the page shows
-     * @param model the name of the file that {@code output} writes
+     * @param file the label file
+     * @param inputs the input files and folders, for the command that the page displays
+     * @param model the file that {@code output} writes
      */
     public LabelApi(
             Labelling labelling,
@@ -82,17 +80,17 @@ public final class LabelApi implements AutoCloseable {
         teach();
     }
 
-    /** One call at a time, so that the newest labels are the last ones taught. */
+    /** Schedules training. Synchronized so that the newest labels are always submitted last. */
     private synchronized void teach() throws IOException {
         training.teach(labelling.corpus(file.toString()));
     }
 
-    /** Waits until the person says that it is enough. */
+    /** Waits until the user stops the server from the page. */
     public void await() throws InterruptedException {
         end.await();
     }
 
-    /** The answer to a question; null if there is no such question. */
+    /** Handles a request, or returns null if the endpoint is unknown. */
     @Nullable
     JsonNode answer(String question, JsonNode asked) throws IOException {
         return switch (question) {
@@ -100,6 +98,7 @@ public final class LabelApi implements AutoCloseable {
             case "next" -> next(asked.path("skip").asInt(-1));
             case "article" -> article(number(asked, "article", labelling.size()));
             case "label" -> label(asked);
+            case "label-all" -> labelAll(asked);
             case "finish" -> finish(asked);
             case "undo" -> undo();
             case "try" -> tryIt();
@@ -114,7 +113,7 @@ public final class LabelApi implements AutoCloseable {
     private static int number(JsonNode asked, String name, int below) {
         int number = asked.path(name).asInt(-1);
         if (number < 0 || number >= below) {
-            throw new IllegalArgumentException(name + " " + asked.path(name) + " of " + below);
+            throw new IllegalArgumentException(name + " " + asked.path(name) + " (expected 0 to " + (below - 1) + ")");
         }
         return number;
     }
@@ -137,7 +136,7 @@ public final class LabelApi implements AutoCloseable {
         return next < 0 ? JSON.createObjectNode().put("allDone", true) : article(next);
     }
 
-    /** The article that a person should label now: one that is begun, else the one that teaches most; -1 if there is none. */
+    /** Returns a partly labelled article, or else the most informative one, or -1 if none is left. */
     private int open(Set<Integer> without) {
         for (int article : labelling.labelled()) {
             if (labelling.isBegun(article) && !without.contains(article)) {
@@ -155,14 +154,16 @@ public final class LabelApi implements AutoCloseable {
     private JsonNode article(int number) {
         List<Example> rows = labelling.rows(number);
         Article article = rows.get(0).article();
-        ParagraphClassifier classifier = training.lesson().classifier();
+        String title = labelling.title(number);
+        ParagraphClassifier classifier = training.lesson().classifier().withTitle(() -> title);
         List<Explanation> explanations = classifier.explain(article);
         ParagraphReasons reasons = new ParagraphReasons(article, classifier.model());
         ObjectNode answer = JSON.createObjectNode();
         answer.put("article", number)
                 .put("id", article.id())
                 .put("site", rows.get(0).site())
-                .put("done", labelling.isDone(number));
+                .put("done", labelling.isDone(number))
+                .put("title", title);
         ArrayNode paragraphs = answer.putArray("paragraphs");
         for (Example row : rows) {
             Explanation why = explanations.get(row.paragraph());
@@ -174,7 +175,7 @@ public final class LabelApi implements AutoCloseable {
                     .put("text", row.text())
                     .put("proposed", drop ? SPAM : ON_TOPIC)
                     .put("probability", drop ? spam : 1 - spam)
-                    .put("doubt", Math.min(spam, 1 - spam) >= DOUBT)
+                    .put("doubt", Math.min(spam, 1 - spam) >= ParagraphReasons.DOUBT)
                     .put("reason", reasons.of(why));
             given(paragraph, row);
         }
@@ -196,13 +197,21 @@ public final class LabelApi implements AutoCloseable {
         String label = labelOf(asked.path("label"));
         String kind = asked.path("kind").asText("");
         if (!kind.isEmpty() && !(KINDS.contains(kind) && label.equals(SPAM))) {
-            throw new IllegalArgumentException("kind " + kind + " of " + label);
+            throw new IllegalArgumentException("kind " + kind + " is not valid for label " + label);
         }
         boolean wasDone = labelling.isDone(article);
         labelling.label(article, paragraph, label, kind, asked.path("sure").asBoolean(true) ? Sure.YES : Sure.NO);
         if (wasDone || labelling.isDone(article)) {
             teach();
         }
+        return changed(article, paragraph);
+    }
+
+    private JsonNode labelAll(JsonNode asked) throws IOException {
+        int article = number(asked, "article", labelling.size());
+        int paragraph = number(asked, "paragraph", labelling.rows(article).size());
+        labelling.labelAll(article, paragraph, labelOf(asked.path("label")));
+        teach();
         return changed(article, paragraph);
     }
 
@@ -244,7 +253,7 @@ public final class LabelApi implements AutoCloseable {
         return answer;
     }
 
-    // ---- what has been learned
+    // ---- training state
 
     private ObjectNode state() {
         SiteTraining.Lesson lesson = training.lesson();
@@ -263,6 +272,7 @@ public final class LabelApi implements AutoCloseable {
         labelling.labelled().forEach(number -> labelled.addObject()
                 .put("article", number)
                 .put("id", labelling.rows(number).get(0).article().id())
+                .put("title", labelling.title(number))
                 .put("first", beginning(labelling.rows(number)))
                 .put("unsure", unsure(labelling.rows(number))));
         if (lesson.heldOut().isPresent() && lesson.after().isPresent()) {
@@ -276,12 +286,12 @@ public final class LabelApi implements AutoCloseable {
                     .put("low", interval.low())
                     .put("high", interval.high())
                     .put("articles", comparison.articles())
-                    .put("sentence", comparison.sentence("the model as it was", "the model with your labels"));
+                    .put("sentence", comparison.sentence("the original model", "the adapted model"));
         }
         return state;
     }
 
-    /** The first paragraph of the story, by which a person knows an article again. */
+    /** Returns the first story paragraph, which identifies an article that has no title. */
     private static String beginning(List<Example> rows) {
         return rows.stream()
                 .filter(row -> row.label().equals(ON_TOPIC))
@@ -296,7 +306,7 @@ public final class LabelApi implements AutoCloseable {
                 .count();
     }
 
-    /** Whether the second of two models is shown to be worse; one that may be so by chance is not. */
+    /** Returns whether the second model is significantly worse than the first. */
     static boolean isWorse(PairedComparison comparison) {
         return comparison.isClear() && comparison.f1().value() < 0;
     }
@@ -308,11 +318,11 @@ public final class LabelApi implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (ExecutionException e) {
-            throw new IOException("the labels could not be learned: " + e.getCause(), e);
+            throw new IOException("training failed: " + e.getCause(), e);
         }
         SiteTraining.Lesson lesson = training.lesson();
         if (!training.failure().isEmpty()) {
-            throw new IOException("the labels could not be learned: " + training.failure());
+            throw new IOException("training failed: " + training.failure());
         }
         ObjectNode answer = JSON.createObjectNode();
         answer.set("state", state());
@@ -345,7 +355,7 @@ public final class LabelApi implements AutoCloseable {
         return change.after() == Decision.DROP;
     }
 
-    /** The command that cleans the articles by the new model. */
+    /** Builds the command that cleans the input with the adapted model. */
     private String command() {
         List<String> words = new ArrayList<>(List.of("parasift", "clean", "-m", model.toString()));
         words.addAll(inputs);
@@ -353,7 +363,7 @@ public final class LabelApi implements AutoCloseable {
         return ShellWords.line(words);
     }
 
-    /** What a person is told at the end. */
+    /** Returns the message printed on exit. */
     public String summary() {
         return Figures.count(labelling.done(), "article") + " labelled in " + file;
     }

@@ -24,12 +24,12 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
 /**
- * A table of labelled articles, as {@code train}, {@code adapt} and {@code evaluate} read it: a row a paragraph, all paragraphs of
- * an article, the articles in the order in which they were first labelled. A paragraph without a label has an empty one. Every
- * change replaces the file in one step and is on the disk when {@link #put} returns. Owned by one thread.
+ * The label file that {@code train}, {@code adapt} and {@code evaluate} read. It has one row for every paragraph of
+ * each article with a label, in the order in which the articles were first labelled. Every change replaces the file
+ * atomically and is on disk when {@link #put} returns. Not thread-safe.
  */
 public final class LabelFile {
-    /** The labels that people give here. */
+    /** The labels that the page assigns. */
     public static final List<String> LABELS = List.of("on-topic", "spam");
 
     private static final List<String> COLUMNS =
@@ -46,7 +46,7 @@ public final class LabelFile {
         this.path = path;
     }
 
-    /** Reads the file; one that does not exist is empty. {@link InputException} if something in it would get lost. */
+    /** Reads the file, which may be missing. Throws {@link InputException} if rewriting it would lose data. */
     public static LabelFile open(Path path) throws IOException {
         LabelFile file = new LabelFile(path);
         if (Files.exists(path) && (Files.isDirectory(path) || Files.size(path) > 0)) {
@@ -75,19 +75,20 @@ public final class LabelFile {
                     "a new file, or one with the columns " + String.join(", ", COLUMNS));
         }
         Corpus corpus = CorpusReader.read(path, CsvColumns.USUAL, false).spelledLike(LABELS);
-        corpus.requireLabels(LABELS, "this verb", "");
+        corpus.requireLabels(LABELS, "this command", "");
         rows.putAll(Example.byArticle(corpus.examples()));
     }
 
-    /** The rows of each article that has some, in the order of the file. */
+    /** Returns the rows of each article in file order. */
     public Map<String, List<Example>> rows() {
         return rows;
     }
 
-    /** Writes the rows of some articles in one step, a row a paragraph. */
+    /** Saves the rows of the given articles atomically. */
     public void put(Collection<List<Example>> articles) throws IOException {
         if (!state().equals(state)) {
-            throw new IOException(path + ": another program has changed it; start again to go on from what it holds");
+            throw new IOException(
+                    path + ": another program has changed it; restart parasift label to load the changes");
         }
         Map<String, List<Example>> next = new LinkedHashMap<>(rows);
         articles.forEach(own -> next.put(own.get(0).article().id(), List.copyOf(own)));
@@ -103,7 +104,7 @@ public final class LabelFile {
         return Csv.line(row.article().id(), row.paragraph(), row.label(), row.kind(), sure, row.site(), row.text());
     }
 
-    /** The file's name and the SHA-256 of what it holds; nothing if it is not there yet. */
+    /** Returns the file's name and SHA-256, or an empty map if it does not exist. */
     SortedMap<String, String> hash() throws IOException {
         SortedMap<String, String> hash = new TreeMap<>();
         if (Files.exists(path)) {
@@ -112,7 +113,7 @@ public final class LabelFile {
         return hash;
     }
 
-    /** Changes whenever somebody writes the file. */
+    /** Returns a fingerprint that changes whenever the file is written. */
     private String state() throws IOException {
         if (!Files.exists(path)) {
             return "";

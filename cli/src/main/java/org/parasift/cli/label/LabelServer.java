@@ -23,15 +23,12 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.Resources;
 
 /**
- * Serves the page and answers it, on the loopback address only. Three locks keep others out:
+ * Serves the labelling page and its API on the loopback address only.
  *
- * <ul>
- *   <li>The address that is printed holds a token, which is good for one browser: the page trades it for a key, and every question
- *       must bring that. A site that the browser has open elsewhere knows neither.
- *   <li>{@code Host} must be this machine's own name, so that no foreign name can be made to lead here (DNS rebinding), and
- *       {@code Origin} must be this page.
- *   <li>By its Content-Security-Policy the page loads and runs nothing but its own three files, and turns no text into markup.
- * </ul>
+ * <p>The printed address contains a single-use token, which the page exchanges for the key that every request must
+ * carry. The {@code Host} header must name this machine, which prevents DNS rebinding, and {@code Origin} must be the
+ * page itself. The Content-Security-Policy allows only the page's own three files and forbids turning text into
+ * markup.
  */
 public final class LabelServer implements AutoCloseable {
     private static final String POLICY = "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
@@ -67,14 +64,14 @@ public final class LabelServer implements AutoCloseable {
         });
     }
 
-    /** Starts to serve; with port 0 at any that is free. */
+    /** Starts the server. Port 0 selects a free port. */
     public static LabelServer start(LabelApi api, int port) throws IOException {
         HttpServer http;
         try {
             http = HttpServer.create(
                     new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), port), 0);
         } catch (BindException e) {
-            throw new IOException("port " + port + ": " + e.getMessage() + " (another one with --port)", e);
+            throw new IOException("port " + port + ": " + e.getMessage() + " (choose another with --port)", e);
         }
         LabelServer server = new LabelServer(http, api);
         http.createContext("/", server::handle);
@@ -83,12 +80,12 @@ public final class LabelServer implements AutoCloseable {
         return server;
     }
 
-    /** Where the page is. */
+    /** Returns the address of the page. */
     public String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + "/";
     }
 
-    /** The same with the token; a browser sends what follows the {@code #} to nobody. */
+    /** Returns the address with the token as its fragment, which browsers do not send. */
     public String addressWithToken() {
         return address() + "#" + token;
     }
@@ -103,7 +100,7 @@ public final class LabelServer implements AutoCloseable {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** What is sent back. */
+    /** An HTTP response. */
     @SuppressWarnings("ArrayRecordComponent") // replies are not compared
     private record Reply(int status, String type, byte[] body) {
         static Reply json(int status, JsonNode node) {
@@ -136,21 +133,21 @@ public final class LabelServer implements AutoCloseable {
         String path = exchange.getRequestURI().getPath();
         String host = one(headers, "Host");
         if (!hosts.contains(host)) {
-            return Reply.refused(403, "this page has another address");
+            return Reply.refused(403, "invalid Host header");
         }
         if (exchange.getRequestMethod().equals("GET")) {
             String type = FILES.get(path);
-            return type == null ? Reply.refused(404, "there is no such page") : new Reply(200, type, file(path));
+            return type == null ? Reply.refused(404, "not found") : new Reply(200, type, file(path));
         }
         if (!exchange.getRequestMethod().equals("POST") || !path.startsWith("/api/")) {
-            return Reply.refused(405, "no such question");
+            return Reply.refused(405, "method not allowed");
         }
         if (!one(headers, "Origin").equals("http://" + host)) {
-            return Reply.refused(403, "asked by another page");
+            return Reply.refused(403, "invalid Origin header");
         }
         byte[] body = exchange.getRequestBody().readNBytes(LARGEST_QUESTION + 1);
         if (body.length > LARGEST_QUESTION) {
-            return Reply.refused(413, "too long a question");
+            return Reply.refused(413, "request too large");
         }
         return answer(path.substring("/api/".length()), one(headers, "Authorization"), body);
     }
@@ -162,32 +159,32 @@ public final class LabelServer implements AutoCloseable {
                 return trade(asked.path("token").asText());
             }
             if (!isSame(authorization, "Bearer " + key)) {
-                return Reply.refused(401, "no key");
+                return Reply.refused(401, "missing or invalid key");
             }
             JsonNode answer = api.answer(question, asked);
-            return answer == null ? Reply.refused(404, "no such question") : Reply.json(200, answer);
+            return answer == null ? Reply.refused(404, "unknown endpoint") : Reply.json(200, answer);
         } catch (JsonProcessingException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            return Reply.refused(400, "a question that makes no sense: " + e.getMessage());
+            return Reply.refused(400, "invalid request: " + e.getMessage());
         } catch (IOException e) {
             return Reply.refused(500, String.valueOf(e.getMessage()));
         }
     }
 
-    /** The key for the token, once. */
+    /** Exchanges the token for the key, once. */
     private synchronized Reply trade(String offered) {
         if (tokenIsUsed || !isSame(offered, token)) {
-            return Reply.refused(401, "this link has been used");
+            return Reply.refused(401, "this link has already been used");
         }
         tokenIsUsed = true;
         return Reply.json(200, JSON.createObjectNode().put("key", key));
     }
 
-    /** Takes as long wherever the two differ. */
+    /** Compares in constant time. */
     private static boolean isSame(String one, String other) {
         return MessageDigest.isEqual(one.getBytes(StandardCharsets.UTF_8), other.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The value of a header that is there once; else nothing. */
+    /** Returns the value of a header that appears exactly once, or an empty string. */
     private static String one(Headers headers, String name) {
         @Nullable List<String> values = headers.get(name);
         return values == null || values.size() != 1 ? "" : values.get(0);
@@ -198,7 +195,7 @@ public final class LabelServer implements AutoCloseable {
         return Resources.text(LabelServer.class, name).getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Stops at once; what has been answered is on the disk. */
+    /** Stops immediately. Every acknowledged label is already on disk. */
     @Override
     public void close() {
         server.stop(0);

@@ -16,25 +16,31 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
 /**
- * The articles that a person labels, with the labels given so far. Every change is in the {@link LabelFile} when the method
+ * The articles being labelled and their labels. Every change is saved to the {@link LabelFile} before the method
  * returns. Thread-safe.
  */
 public final class Labelling {
-    /** An article of the crawl, and the site that it comes from; empty if unknown. */
-    public record Source(Article article, String site) {}
+    /** An input article with its site and title, each of which is empty if unknown. */
+    public record Source(Article article, String site, String title) {
+        /** Creates a source without a title. */
+        public Source(Article article, String site) {
+            this(article, site, "");
+        }
+    }
 
-    /** What a step has changed: the rows of an article as they were, and the paragraph where the person was. */
+    /** An undoable step: the article's previous rows and the paragraph that was selected. */
     private record Step(int article, int paragraph, List<Example> before) {}
 
     private final LabelFile file;
     private final List<List<Example>> articles = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
+    private final Map<String, String> titles = new HashMap<>();
     private final Deque<Step> steps = new ArrayDeque<>();
     private final int replaced;
 
     /**
-     * With all articles of the file and those of a crawl. An article that the file has under the same name stays as the file has
-     * it, since its labels are for that text.
+     * Combines the articles of the label file with those of the input. If both have an article with the same ID, the
+     * label file's text is used, because the labels belong to it.
      */
     public Labelling(LabelFile file, Collection<Source> crawl) {
         this.file = file;
@@ -46,7 +52,9 @@ public final class Labelling {
                 add(unlabelled(source));
             } else if (!texts(articles.get(known)).equals(texts(unlabelled(source)))) {
                 others++;
+                continue;
             }
+            titles.put(source.article.id(), source.title);
         }
         this.replaced = others;
     }
@@ -66,32 +74,37 @@ public final class Labelling {
         return rows.stream().map(Example::text).toList();
     }
 
-    /** How many articles of the crawl have another text in the file. */
+    /** Returns the number of input articles whose text differs from the label file's. */
     public int replaced() {
         return replaced;
     }
 
-    /** How many articles there are; they are known by their numbers from 0. */
+    /** Returns the number of articles, which are identified by zero-based index. */
     public int size() {
         return articles.size();
     }
 
-    /** All texts, in the order of their numbers. */
+    /** Returns all articles in index order. */
     public List<Article> articles() {
         return articles.stream().map(rows -> rows.get(0).article()).toList();
     }
 
-    /** The rows of an article, one a paragraph; those without a label have an empty one. */
+    /** Returns one row per paragraph. Unlabelled paragraphs have an empty label. */
     public synchronized List<Example> rows(int article) {
         return articles.get(article);
     }
 
-    /** Whether every paragraph of an article has a label. */
+    /** Returns the title from the input, or an empty string. The label file does not store titles. */
+    synchronized String title(int article) {
+        return titles.getOrDefault(articles.get(article).get(0).article().id(), "");
+    }
+
+    /** Returns whether every paragraph of an article has a label. */
     public synchronized boolean isDone(int article) {
         return articles.get(article).stream().noneMatch(row -> row.label().isEmpty());
     }
 
-    /** Whether an article has some labels, but not all. */
+    /** Returns whether an article is partly labelled. */
     public synchronized boolean isBegun(int article) {
         return !isDone(article)
                 && articles.get(article).stream().anyMatch(row -> !row.label().isEmpty());
@@ -101,17 +114,17 @@ public final class Labelling {
         return (int) IntStream.range(0, articles.size()).filter(this::isDone).count();
     }
 
-    /** Labels a paragraph. The kind may be empty; a label that is not sure is left out of training and scores. */
+    /** Labels a paragraph. The kind may be empty. Unsure labels are excluded from training and scoring. */
     public synchronized void label(int article, int paragraph, String label, String kind, Sure sure)
             throws IOException {
         change(article, paragraph, with(articles.get(article), Map.of(paragraph, label), kind, sure));
     }
 
     /**
-     * Ends an article: paragraphs without a label take those that the person has seen.
+     * Completes an article by accepting the suggestions for its unlabelled paragraphs.
      *
-     * @param paragraph where the person is
-     * @param shown a label for each paragraph
+     * @param paragraph the selected paragraph
+     * @param shown the label displayed for each paragraph
      */
     public synchronized void finish(int article, int paragraph, List<String> shown) throws IOException {
         List<Example> rows = articles.get(article);
@@ -122,6 +135,16 @@ public final class Labelling {
             }
         }
         change(article, paragraph, with(rows, missing, "", Sure.YES));
+    }
+
+    /** Gives every paragraph of an article the same label in one undoable step. Kinds are kept if the label is unchanged. */
+    synchronized void labelAll(int article, int paragraph, String label) throws IOException {
+        change(
+                article,
+                paragraph,
+                articles.get(article).stream()
+                        .map(row -> row.labelled(label, row.label().equals(label) ? row.kind() : "", Sure.YES))
+                        .toList());
     }
 
     private static List<Example> with(List<Example> rows, Map<Integer, String> labels, String kind, Sure sure) {
@@ -139,7 +162,7 @@ public final class Labelling {
         steps.push(new Step(article, paragraph, before));
     }
 
-    /** Takes the last step back, if there is one; gives the article and the paragraph where it was taken. */
+    /** Undoes the last step, if any, and returns its article and paragraph. */
     public synchronized Optional<int[]> undo() throws IOException {
         Step last = steps.peek();
         if (last == null) {
@@ -151,7 +174,7 @@ public final class Labelling {
         return Optional.of(new int[] {last.article, last.paragraph});
     }
 
-    /** The articles that are done, as labelled data in the order of the file. */
+    /** Returns the completed articles as labelled data, in file order. */
     public synchronized Corpus corpus(String name) throws IOException {
         List<List<Example>> done = new ArrayList<>();
         for (String id : file.rows().keySet()) {
@@ -170,7 +193,7 @@ public final class Labelling {
                 0);
     }
 
-    /** The numbers of the articles in which something is labelled, in the order of the file. */
+    /** Returns the indexes of the articles that have any label, in file order. */
     public synchronized List<Integer> labelled() {
         return file.rows().keySet().stream()
                 .map(id -> numbers.getOrDefault(id, -1))

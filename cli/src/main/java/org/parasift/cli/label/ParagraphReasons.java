@@ -11,12 +11,15 @@ import org.parasift.text.Article;
 import org.parasift.train.report.Context;
 import org.parasift.train.report.Wording;
 
-/** Says in a few words why a model keeps or drops the paragraphs of an article. */
+/** Explains briefly why a model keeps or drops each paragraph of an article. */
 final class ParagraphReasons {
+    /** A paragraph is shown as uncertain if both labels have at least this probability. */
+    static final double DOUBT = 0.1;
+
     private static final int MOST = 2;
     private static final int LONGEST_QUOTE = 40;
 
-    /** Which of the scores of a news model is that of the article's subject. */
+    /** The index of the topic score among a news model's scores. */
     private static final int SUBJECT = 2;
 
     private static final Context CONTEXT = new Context(ParagraphReasons::beginning);
@@ -29,13 +32,16 @@ final class ParagraphReasons {
         this.around = CONTEXT.of(article);
     }
 
-    /** What speaks most for a paragraph's label, and what is to be seen around one that is dropped. */
+    /** Names the strongest feature families and, for a dropped paragraph, describes its surroundings. */
     String of(Explanation why) {
         boolean drop = why.verdict().decision() == Decision.DROP;
         if (judgesSubject && why.output() == SUBJECT) {
-            return drop
-                    ? "the article seems to be on another subject"
-                    : "nothing in it looks like the site or another story";
+            if (drop) {
+                return "the article appears to be off topic";
+            }
+            return why.verdict().probability("spam") >= DOUBT
+                    ? "the article may be off topic"
+                    : "no sign of boilerplate or unrelated text";
         }
         double side = why.label().equals("spam") == drop ? 1 : -1;
         String subjects = why.strongest(why.reasons().size()).stream()
@@ -46,7 +52,7 @@ final class ParagraphReasons {
                 .limit(MOST)
                 .collect(Collectors.joining(" and "));
         List<String> seen = drop ? around.apply(why.verdict().paragraph().index()) : List.of();
-        return Stream.concat(Stream.of(subjects).filter(of -> !of.isEmpty()).map("because of "::concat), seen.stream())
+        return Stream.concat(Stream.of(subjects).filter(of -> !of.isEmpty()).map("based on "::concat), seen.stream())
                 .limit(MOST)
                 .collect(Collectors.joining("; "));
     }

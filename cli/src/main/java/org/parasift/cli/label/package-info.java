@@ -1,8 +1,7 @@
 /**
- * The page on which a person labels articles. {@link org.parasift.cli.label.LabelServer} lets nobody else in,
- * {@link org.parasift.cli.label.LabelApi} answers what the page asks, {@link org.parasift.cli.label.Labelling} holds the articles
- * with their labels and {@link org.parasift.cli.label.LabelFile} keeps these on the disk. {@code SiteTraining} adapts the model in
- * the background. The page itself is {@code label.html}, {@code label.css} and {@code label.js} among the resources.
+ * The labelling page. {@link LabelServer} authenticates requests, {@link LabelApi} handles them, {@link Labelling} holds the
+ * articles and {@link LabelFile} saves their labels. {@code SiteTraining} adapts the model in the background. The page consists
+ * of the resources {@code label.html}, {@code label.css} and {@code label.js}.
  */
 @NullMarked
 package org.parasift.cli.label;

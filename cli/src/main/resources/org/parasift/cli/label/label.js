@@ -1,5 +1,5 @@
 'use strict';
-// Every text is put in by textContent; the page's policy refuses anything else.
+// All text is inserted with textContent. The Content-Security-Policy forbids anything else.
 
 const KINDS = ['teaser', 'blurb', 'repeat', 'byline', 'promo', 'furniture', 'off-topic'];
 const KEY = 'parasift-key';
@@ -13,7 +13,7 @@ let waiting = 0;
 let listed = '';
 let last = Promise.resolve();
 
-// ---- talking to the program
+// ---- server requests
 
 async function ask(question, what = {}) {
   let answer;
@@ -24,24 +24,24 @@ async function ask(question, what = {}) {
       body: JSON.stringify(what),
     });
   } catch (e) {
-    throw new Error('The program has ended. All you have labelled is saved; start it again to go on.');
+    throw new Error('The server has stopped. Your labels are saved. Run parasift label again to continue.');
   }
   const json = await answer.json();
   if (!answer.ok) {
     throw new Error(answer.status === 401
-      ? 'This link has been used or is from an earlier start. Start the program again for a new one; nothing is lost.'
+      ? 'This link has already been used or has expired. Restart parasift label to get a new one. Your labels are saved.'
       : json.error);
   }
   return json;
 }
 
-// One after the other, so that each label is on the disk before the next counts.
+// Runs tasks in order, so that each label is saved before the next key press takes effect.
 function inTurn(task) {
   last = last.then(task).then(() => complain(''), e => complain(e.message));
   return last;
 }
 
-// Moves wait for the labels before them, too, but leave a message where it is.
+// Navigation is queued too, but does not clear the error message.
 function move(task) {
   last = last.then(task);
 }
@@ -90,12 +90,14 @@ async function show(next, at = 0) {
   const list = by('article');
   list.replaceChildren();
   list.removeAttribute('aria-activedescendant');
-  by('place').textContent = '';
+  by('head').hidden = !article;
   if (!article) {
-    list.append(make('p', 'welcome', 'All articles are labelled. Under “Model” you can try what they have taught.'));
+    list.append(make('p', 'welcome', 'All articles are labelled. Open “Model” to save the adapted model.'));
     return;
   }
   by('place').textContent = [article.site, article.id, article.done ? 'labelled' : ''].filter(Boolean).join(' · ');
+  by('title').textContent = article.title;
+  by('title').hidden = !article.title;
   article.paragraphs.forEach((paragraph, i) => {
     const row = make('div', 'paragraph');
     row.id = 'p' + i;
@@ -105,7 +107,7 @@ async function show(next, at = 0) {
     list.append(row);
     draw(i);
   });
-  by('place').scrollIntoView();
+  by('head').scrollIntoView();
   choose(at, at > 0);
   list.focus({ preventScroll: true });
 }
@@ -129,7 +131,7 @@ function draw(i) {
   } else {
     const plain = label !== 'spam' && !paragraph.doubt;
     note.classList.toggle('plain', plain);
-    note.append(make(plain ? 'span' : 'strong', '', verb + '? '), Math.floor(100 * paragraph.probability) + ' %');
+    note.append(make(plain ? 'span' : 'strong', '', verb + '? '), Math.floor(100 * paragraph.probability) + '%');
     if (!plain || i === chosen) note.append(make('span', 'why', paragraph.reason));
   }
 }
@@ -153,7 +155,7 @@ function take(answer) {
   state(answer.state);
 }
 
-// ---- what keys and buttons do
+// ---- actions
 
 async function label(name, kind = '', sure = true) {
   if (!article) return;
@@ -161,6 +163,12 @@ async function label(name, kind = '', sure = true) {
   take(await ask('label', { article: article.article, paragraph: at, label: name, kind, sure }));
   say('Paragraph ' + (at + 1) + ': ' + (sure ? (name === 'spam' ? 'dropped' : 'kept') + (kind ? ' as ' + kind : '') : 'unsure'));
   choose(at + 1);
+}
+
+async function labelAll(name) {
+  if (!article) return;
+  take(await ask('label-all', { article: article.article, paragraph: chosen, label: name }));
+  say('Whole article ' + (name === 'spam' ? 'dropped' : 'kept') + '. Press Enter for the next one, or Z to undo.');
 }
 
 async function finish() {
@@ -198,7 +206,7 @@ function doubtful() {
   if (after >= 0) {
     choose(after);
   } else {
-    say('No further paragraph in doubt');
+    say('No more uncertain paragraphs');
   }
 }
 
@@ -208,6 +216,8 @@ const ACTIONS = {
   n: () => move(doubtful),
   k: () => inTurn(() => label('on-topic')),
   d: () => inTurn(() => label('spam')),
+  a: () => inTurn(() => labelAll('on-topic')),
+  x: () => inTurn(() => labelAll('spam')),
   u: () => inTurn(() => article && label(article.paragraphs[chosen].label || article.paragraphs[chosen].proposed, '', false)),
   z: () => inTurn(undo),
   s: () => inTurn(skip),
@@ -231,7 +241,7 @@ document.addEventListener('keydown', event => {
   }
 });
 
-// After a click by mouse or touch the keys are for the article again, not for the button.
+// After a click or tap, focus returns to the article so that the shortcuts keep working.
 function press(button, key) {
   button.addEventListener('click', event => {
     if (event.detail) by('article').focus({ preventScroll: true });
@@ -249,7 +259,7 @@ KINDS.forEach((kind, i) => {
   by('kinds').append(button);
 });
 
-// ---- what the model has learned
+// ---- the model panel
 
 function state(now) {
   by('done').textContent = now.done;
@@ -259,28 +269,28 @@ function state(now) {
   by('figure').hidden = !figure;
   if (figure) {
     const range = figure.known ? ' (' + digits(figure.low) + ' to ' + digits(figure.high) + ')' : '';
-    by('figure').textContent = 'F1 ' + digits(figure.after) + range + ' on articles held out';
-    by('sentence').textContent = 'On ' + count(figure.articles, 'article')
-      + ', each judged by a model that had not learned from it, spam is found with an F1 of ' + digits(figure.after) + range
-      + '; before your labels it was ' + digits(figure.before) + '.';
+    by('figure').textContent = 'F1 ' + digits(figure.after) + range + ' on held-out articles';
+    by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
+      + ', spam F1 is ' + digits(figure.after) + range
+      + '. The original model scores ' + digits(figure.before) + '.';
     if (!curve.length || curve[curve.length - 1].articles !== now.learned) {
       curve.push({ ...figure, articles: now.learned });
       plot();
     }
   } else {
-    by('sentence').textContent = 'How right the model is on this site shows after four labelled articles that it was not trained on and that are no copies of each other.';
+    by('sentence').textContent = 'Scores appear after you label four distinct articles that the model was not trained on.';
   }
   by('settled').hidden = !now.settled;
-  by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the verdict on '
-    + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels will hardly help.';
+  by('settled').textContent = 'You can stop: the last ' + count(now.lately, 'article') + ' changed the prediction for '
+    + now.changedLately + ' of ' + count(now.paragraphs, 'paragraph') + '. More labels are unlikely to help.';
   by('try').disabled = now.done === 0;
   listLabelled(now.labelled);
-  if (now.failure) complain('The labels could not be learned: ' + now.failure);
+  if (now.failure) complain('Training failed: ' + now.failure);
   clearTimeout(waiting);
   if (now.working) waiting = setTimeout(() => ask('state').then(state, e => complain(e.message)), 700);
 }
 
-// Left alone while it stays the same, since a new button has no focus.
+// Rebuilds the list only when it changes, because replacing a button loses its focus.
 function listLabelled(labelled) {
   const now = JSON.stringify(labelled);
   if (now === listed) return;
@@ -289,7 +299,8 @@ function listLabelled(labelled) {
     const item = make('li');
     const button = make('button');
     if (one.unsure) button.append(make('strong', '', one.unsure + ' unsure'), ' · ');
-    button.append(one.first.length > 80 ? one.first.slice(0, 80) + '…' : one.first);
+    const name = one.title || one.first;
+    button.append(name.length > 80 ? name.slice(0, 80) + '…' : name);
     button.type = 'button';
     button.addEventListener('click', () => inTurn(async () => show(await ask('article', { article: one.article }))));
     item.append(button);
@@ -336,7 +347,7 @@ function toggle() {
 }
 
 async function tryIt() {
-  by('tried').replaceChildren(make('p', '', 'Learning your labels…'));
+  by('tried').replaceChildren(make('p', '', 'Training on your labels…'));
   try {
     const tried = await ask('try');
     state(tried.state);
@@ -345,19 +356,19 @@ async function tryIt() {
       const table = make('table', 'figures');
       const head = make('thead');
       const names = make('tr');
-      names.append(make('th', '', 'on articles held out'), make('th', '', 'before'), make('th', '', 'after'));
+      names.append(make('th', '', 'Held-out articles'), make('th', '', 'Before'), make('th', '', 'After'));
       head.append(names);
       const row = make('tr');
-      row.append(make('th', '', 'F1 of spam'), make('td', '', digits(tried.state.figure.before)), make('td', '', digits(tried.state.figure.after)));
+      row.append(make('th', '', 'Spam F1'), make('td', '', digits(tried.state.figure.before)), make('td', '', digits(tried.state.figure.after)));
       const body = make('tbody');
       body.append(row);
       table.append(head, body);
       parts.push(table, make('p', '', tried.state.figure.sentence.replace(/^./, first => first.toUpperCase())));
     }
     if (tried.worse) {
-      parts.push(make('p', '', 'On these articles it is worse than before, so no model is written. Label a few more.'));
+      parts.push(make('p', '', 'The adapted model scores significantly worse, so it was not saved. Label a few more articles.'));
     } else {
-      if (tried.unknown) parts.push(make('p', '', (tried.state.figure ? 'See' : 'Whether it is better is not known yet: see') + ' below what it changes before you use it.'));
+      if (tried.unknown) parts.push(make('p', '', 'It is not yet clear whether the adapted model is better. Review its changes below before you use it.'));
       const box = make('div', 'command');
       const copy = make('button', '', 'Copy');
       copy.type = 'button';
@@ -366,9 +377,9 @@ async function tryIt() {
         copy.textContent = 'Copied';
       });
       box.append(make('code', '', tried.command), copy);
-      parts.push(make('p', '', 'The new model is in ' + tried.model + '. This cleans your articles with it:'), box);
+      parts.push(make('p', '', 'Saved to ' + tried.model + '. To clean your articles with it, run:'), box);
     }
-    parts.push(make('p', '', 'Of ' + count(tried.paragraphs, 'paragraph') + ' it drops ' + tried.dropped + ' that were kept before, and keeps ' + tried.kept + ' that were dropped.'));
+    parts.push(make('p', '', 'Out of ' + count(tried.paragraphs, 'paragraph') + ', the adapted model drops ' + tried.dropped + ' that the original kept, and keeps ' + tried.kept + ' that it dropped.'));
     const changes = make('ul', 'changes');
     tried.changes.forEach(change => {
       const item = make('li', change.dropped ? 'dropped' : '');
@@ -394,6 +405,7 @@ by('end').addEventListener('click', () => inTurn(async () => {
   await ask('end').catch(() => {});
   by('help').close();
   article = null;
-  by('article').replaceChildren(make('p', 'welcome', 'The program has ended. You can close this page.'));
+  by('head').hidden = true;
+  by('article').replaceChildren(make('p', 'welcome', 'The server has stopped. You can close this page.'));
 }));
 inTurn(start);

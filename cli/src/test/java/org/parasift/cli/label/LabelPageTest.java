@@ -79,7 +79,7 @@ class LabelPageTest {
             browser.await("!document.getElementById('figure').hidden");
             assertThat(browser.value("document.getElementById('figure').textContent"))
                     .startsWith("F1 ")
-                    .endsWith(" on articles held out");
+                    .endsWith(" on held-out articles");
             browser.press("t");
             browser.value("document.getElementById('try').click()");
             browser.await(
@@ -137,6 +137,29 @@ class LabelPageTest {
             browser.press("u");
             assertThat(browser.value("document.getElementById('message').textContent"))
                     .isEmpty();
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void aWholeArticleIsLabelledAndUndoneInOneStep() throws IOException, InterruptedException {
+        Optional<Path> program = Browser.program();
+        assumeTrue(program.isPresent(), "no chromium on the PATH: the page is not tried in a browser");
+        Path labels = folder.resolve("labels.csv");
+        try (Served served = Served.start(labels, articles().subList(0, 1));
+                Browser browser = Browser.open(program.get(), folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("document.getElementById('title')?.textContent === '<i>Title</i> of story-1'");
+            browser.press("3");
+            browser.press("x");
+            browser.await("document.querySelectorAll('.given[data-label=spam]').length === 3");
+            assertThat(rows(labels)).containsExactly("0,spam,repeat,yes", "1,spam,,yes", "2,spam,,yes");
+            browser.press("a");
+            browser.await("document.querySelectorAll('.given[data-label=on-topic]').length === 3");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,on-topic,,yes");
+            browser.press("z");
+            browser.press("z");
+            browser.await("document.querySelectorAll('.given').length === 1");
+            assertThat(rows(labels)).containsExactly("0,spam,repeat,yes", "1,,,", "2,,,");
             assertThat(browser.complaints()).isEmpty();
         }
     }

@@ -43,7 +43,8 @@ final class Served implements AutoCloseable {
         Labelling labelling = new Labelling(
                 LabelFile.open(labels),
                 articles.stream()
-                        .map(article -> new Labelling.Source(article, "news.example"))
+                        .map(article ->
+                                new Labelling.Source(article, "news.example", "<i>Title</i> of " + article.id()))
                         .toList());
         List<String> written = new ArrayList<>();
         LabelApi api = new LabelApi(

@@ -7,57 +7,74 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
+import org.parasift.train.corpus.Sketches;
+import org.parasift.train.eval.Evaluation;
 
 /**
- * In which order articles are labelled so that a model learns most from few. What a label of a paragraph teaches is worth as
- * much as the model is unsure of the paragraphs that have the same words, and counts once: so articles come first that hold many
- * doubtful paragraphs, unlike those that came before (facility location, by greedy choice). The same articles and model give the
- * same order.
+ * Orders articles so that a model learns the most from few labels. Articles come first if they contain many uncertain
+ * paragraphs that are unlike those already chosen (greedy facility location). Articles that the model was trained on
+ * come last, because they add little and cannot be used to evaluate it. The order is deterministic.
  */
 public final class LabellingOrder {
     private static final String SPAM = "spam";
 
-    /** Of a paragraph that is surer than this nothing is learned. */
+    /** Paragraphs with less uncertainty are ignored. */
     private static final double LEAST_DOUBT = 0.02;
 
-    /** More paragraphs in doubt cost much time; the most doubtful stand for them. */
+    /** Limits the quadratic similarity matrix to the most uncertain paragraphs. */
     private static final int MOST_PARAGRAPHS = 2000;
 
-    /** So many articles are chosen one by one; the others follow by the doubt they hold. */
+    /** The number of articles chosen greedily. The rest follow by their last known gain. */
     private static final int CHOSEN = 60;
 
     private final List<Article> articles;
     private final List<Doubtful> paragraphs = new ArrayList<>();
 
-    /** How much each paragraph is like each other one, from 0 to 1. */
+    /** The cosine similarity of each pair of paragraphs. */
     private float[][] alike = new float[0][];
 
     private LabellingOrder(List<Article> articles) {
         this.articles = articles;
     }
 
-    /** A paragraph that the model is not sure of: its words, as many as {@code keys}, have length 1 together. */
+    /** An uncertain paragraph with its unit-length word vector. */
     @SuppressWarnings("ArrayRecordComponent") // rows of numbers for this class alone, which compares none
     private record Doubtful(int article, double doubt, long[] keys, float[] values) {}
 
     /**
-     * The numbers of all articles that are not labelled yet.
+     * Orders the unlabelled articles.
      *
-     * @param labelled the numbers of those that are
+     * @param classifier the current model
+     * @param articles all articles
+     * @param labelled the indexes of the labelled articles
+     * @return the indexes of all other articles, the most informative first
      */
     public static List<Integer> of(ParagraphClassifier classifier, List<Article> articles, Set<Integer> labelled) {
         LabellingOrder order = new LabellingOrder(articles);
-        // What an article is about is not learned from labels of its paragraphs.
+        // Paragraph labels do not train the topic filter, so its uncertainty is irrelevant.
         order.findDoubt(ParagraphClassifier.of(classifier.model().anySubject()));
         order.compare();
-        return order.choose(labelled);
+        Set<String> trainedOn = trainedOn(classifier.model(), articles);
+        Set<Integer> last = IntStream.range(0, articles.size())
+                .filter(a -> !labelled.contains(a)
+                        && trainedOn.contains(articles.get(a).id()))
+                .boxed()
+                .collect(Collectors.toSet());
+        return order.choose(labelled, last);
+    }
+
+    private static Set<String> trainedOn(Model model, List<Article> articles) {
+        String sketches = model.manifest().get(Evaluation.SKETCHES);
+        return sketches == null ? Set.of() : Set.copyOf(Sketches.parse(sketches).copies(articles));
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
@@ -117,7 +134,7 @@ public final class LabellingOrder {
         }
     }
 
-    private List<Integer> choose(Set<Integer> labelled) {
+    private List<Integer> choose(Set<Integer> labelled, Set<Integer> last) {
         float[] known = new float[paragraphs.size()];
         List<List<Integer>> own = new ArrayList<>();
         articles.forEach(article -> own.add(new ArrayList<>()));
@@ -128,11 +145,12 @@ public final class LabellingOrder {
         List<Integer> open =
                 new ArrayList<>(IntStream.range(0, articles.size()).boxed().toList());
         open.removeAll(labelled);
+        open.removeAll(last);
         List<Integer> order = new ArrayList<>();
         double[] gain = new double[articles.size()];
         Arrays.fill(gain, Double.MAX_VALUE);
         while (!open.isEmpty() && order.size() < CHOSEN) {
-            // What an article teaches only falls as others are chosen, so old values are upper bounds.
+            // Gains only decrease as articles are chosen, so earlier values are upper bounds.
             double most = -1;
             int best = open.get(0);
             for (int a : open) {
@@ -148,6 +166,10 @@ public final class LabellingOrder {
         }
         open.sort(Comparator.comparingDouble((Integer a) -> -gain[a]));
         order.addAll(open);
+        last.forEach(a -> gain[a] = gain(own.get(a), known));
+        last.stream()
+                .sorted(Comparator.comparingDouble((Integer a) -> -gain[a]).thenComparing(a -> a))
+                .forEach(order::add);
         return order;
     }
 

@@ -3,11 +3,15 @@ package org.parasift.train.adapt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
+import org.parasift.train.corpus.Sketches;
+import org.parasift.train.eval.Evaluation;
 
 class LabellingOrderTest {
     private static final String STORY =
@@ -46,6 +50,24 @@ class LabellingOrderTest {
                 .as("one of the two copies, and what is unlike them")
                 .contains("puzzle");
         assertThat(order.subList(0, 2)).doesNotContain("sure");
+    }
+
+    @Test
+    void articlesThatTheModelWasTrainedOnComeLast() {
+        Article known = Article.of(
+                "known",
+                List.of(
+                        "Observers counted fewer soldiers along the river than in spring, but more tanks and tents.",
+                        "Puzzle corner",
+                        "The mug of the week"));
+        List<Article> articles = List.of(SURE, known);
+        Model model = ParagraphClassifier.builtIn().model();
+        assertThat(LabellingOrder.of(ParagraphClassifier.of(model), articles, Set.of()))
+                .containsExactly(1, 0);
+        Model trained = model.withManifest(
+                Map.of(Evaluation.SKETCHES, Sketches.of(List.of(known)).toString()));
+        assertThat(LabellingOrder.of(ParagraphClassifier.of(trained), articles, Set.of()))
+                .containsExactly(0, 1);
     }
 
     @Test
