@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
             "",
             "Examples:",
             "  parasift bench endtoend",
-            "  parasift bench endtoend --data newsgroups-train.csv --test newsgroups-test.csv --pieces 1200 --mb 10 --systems parasift,fasttext",
-            "  parasift bench endtoend --data agnews-train.csv --test agnews-test.csv --trainer liblinear --mb 200"
+            "  parasift bench endtoend --data train.csv --test test.csv --systems parasift,fasttext",
+            "  parasift bench endtoend --data train.csv --trainer liblinear --mb 200"
         })
 final class EndToEndCommand implements Callable<Integer> {
     @Spec

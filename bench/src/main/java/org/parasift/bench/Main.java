@@ -44,6 +44,7 @@ public final class Main {
     private static void headings(CommandLine command) {
         command.getCommandSpec()
                 .usageMessage()
+                .width(100)
                 .abbreviateSynopsis(true)
                 .descriptionHeading("%n")
                 .parameterListHeading("%nParameters:%n")

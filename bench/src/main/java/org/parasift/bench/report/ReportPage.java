@@ -109,7 +109,8 @@ public record ReportPage(
                 .sanitizeUrls(true)
                 .build()
                 .render(Parser.builder().extensions(TABLES).build().parse(notes))
-                .replace("<table>", "<div class=\"scroll\"><table class=\"results\">")
+                .replaceAll("<a ([^>]*href=\"[\\w-]+)\\.md\"", "<a $1.html\"") // links to other reports
+                .replace("<table>", "<div class=\"scroll\"><table class=\"results notes\">")
                 .replace("</table>", "</table></div>");
     }
 

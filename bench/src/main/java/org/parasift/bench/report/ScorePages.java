@@ -13,10 +13,6 @@ import org.parasift.train.report.internal.BarChart;
  * keys, so the page shows other headings than the file.
  */
 final class ScorePages {
-    private static final String[] ACCURACY = {
-        "who", "accuracy", "points lost", "CPU s", "model MB", "settings", "chosen"
-    };
-
     private ScorePages() {}
 
     static ScoreReport present(ScoreReport report) {
@@ -36,18 +32,20 @@ final class ScorePages {
         List<String> findings = new ArrayList<>();
         for (Table stored : report.tables()) {
             List<List<Object>> rows = new ArrayList<>();
+            List<List<Object>> settings = new ArrayList<>();
             List<BarChart.Bar> bars = new ArrayList<>();
             for (List<TableValue> row : stored.rows()) {
                 String who = stored.cell(row, "who").text();
                 Estimate right = number(stored, row, "accuracy");
                 boolean ours = who.startsWith("Parasift");
-                List<Object> cells = new ArrayList<>();
-                for (String column : ACCURACY) {
-                    cells.add(stored.cell(row, column));
-                }
-                cells.set(0, ours ? TableValue.strong(who) : who);
-                cells.set(1, TableValue.percent(right));
-                rows.add(cells);
+                Object name = ours ? TableValue.strong(who) : who;
+                rows.add(List.of(
+                        name,
+                        TableValue.percent(right),
+                        stored.cell(row, "points lost"),
+                        stored.cell(row, "CPU s"),
+                        stored.cell(row, "model MB")));
+                settings.add(List.of(name, stored.cell(row, "settings"), stored.cell(row, "chosen")));
                 double error = 100 * (1 - right.value());
                 bars.add(new BarChart.Bar(
                         "",
@@ -68,9 +66,10 @@ final class ScorePages {
                                             + " Error bars and parentheses are 95% Clopper-Pearson intervals. Training time"
                                             + " includes the search for settings. Points lost are relative to the uncompacted model.")
                                     .strip(),
-                            "System | Accuracy (%) | Points lost | Training CPU s | Model MB | Settings | Selection",
+                            "System | Accuracy (%) | Points lost | Training CPU s | Model MB",
                             rows)
                     .withChart(new BarChart("Test error rate (%), lower is better", bars)));
+            tables.add(new Table("Settings for " + stored.title(), "", "System | Settings | Selection", settings));
         }
         String finding = findings.isEmpty() ? "" : "Parasift's accuracy is " + String.join("; ", findings) + ".";
         return new ScoreReport(
@@ -150,8 +149,7 @@ final class ScorePages {
             String size = stored.cell(row, "MB").text();
             String text = stored.cell(row, "MB/s").text();
             double speed = number(stored, row, "MB/s").value();
-            bars.add(new BarChart.Bar(
-                    size + " MB of articles", program, speed, speed, speed, text, program.contains("spark")));
+            bars.add(new BarChart.Bar(size + " MB of articles", program, speed, speed, speed, text, true));
             if (size.equals(largest)) {
                 speeds.add(text + " MB/s with " + program.replace("parasift spark,", "Spark on"));
             }

@@ -20,6 +20,9 @@ public final class SpeedPage {
             "Score", "Linear model speed",
             "EndToEnd", "End-to-end speed");
 
+    /** The stored name of the accuracy column. */
+    private static final String ACCURACY = "right";
+
     private SpeedPage() {}
 
     /** Lays out a report. */
@@ -57,9 +60,12 @@ public final class SpeedPage {
         String name = first.isEmpty() ? "" : benchmark(first.get(0).get(0));
         String input = "";
         if (name.equals("EndToEnd")) {
-            input = " on " + (run.title().contains(", ") ? run.title().split(", ", 2)[1] : "generated text");
-        } else if (name.equals("Tokenizers") && first.size() > 1) {
-            input = " on " + variant(first.get(1).get(0));
+            input = " on "
+                    + (run.title().contains(", ")
+                            ? run.title().split(", ", 2)[1].replace("-train.csv", "")
+                            : "generated text");
+        } else if (name.equals("Tokenizers") && (first.size() > 1 || run.input().contains("generat"))) {
+            input = " on " + variant(first.get(first.size() - 1).get(0));
         }
         return TITLES.getOrDefault(name, "Speed of " + run.title()) + input + " ("
                 + run.jdk().replaceFirst(".* VM (\\d+).*", "JDK $1") + ")";
@@ -94,7 +100,11 @@ public final class SpeedPage {
         String name = ours.label().matches("(?i)parasift[^,]*") ? ours.label() : "“" + ours.label() + "”";
         String sentence = name.replaceFirst("^parasift.*", "`$0`") + " runs at " + Numbers.list(speeds);
         if (ratios.getCount() == 0) {
-            return sentence + ".";
+            boolean counted = section.size() == 1 && ours.itemsPerSecond() > 0;
+            return sentence
+                    + (counted
+                            ? ", or " + Numbers.rate(ours.itemsPerSecond()) + " " + ours.items() + " per second."
+                            : ".");
         }
         List<String> baselines = section.stream()
                 .flatMap(group -> fastestBaseline(group).stream())
@@ -104,7 +114,21 @@ public final class SpeedPage {
         return sentence + ", " + (ratios.getCount() == 1 ? "" : Numbers.ratio(ratios.getMin()) + " to ")
                 + Numbers.ratio(ratios.getMax()) + " the speed of the fastest baseline"
                 + (baselines.size() == 1 ? " (" + baselines.get(0) + ")" : "")
+                + (section.size() == 1 ? accuracy(section.get(0)) : "")
                 + (!overlap ? "." : section.size() == 1 ? "; their error bars overlap." : "; some error bars overlap.");
+    }
+
+    /** Compares accuracy with the fastest baseline's, where it was measured and differs. */
+    private static String accuracy(List<Measurement> group) {
+        String ours = Report.yardstick(group).more().getOrDefault(ACCURACY, "");
+        String theirs = fastestBaseline(group).map(m -> m.more().get(ACCURACY)).orElse(ours);
+        return ours.equals(theirs)
+                ? ""
+                : "; Parasift's accuracy is " + percent(ours) + " and the baseline's " + percent(theirs);
+    }
+
+    private static String percent(String fraction) {
+        return String.format(Locale.ROOT, "%.1f%%", 100 * Double.parseDouble(fraction));
     }
 
     private static Optional<Measurement> fastestBaseline(List<Measurement> fastestFirst) {
@@ -159,7 +183,7 @@ public final class SpeedPage {
                 .flatMap(m -> m.more().keySet().stream())
                 .sorted()
                 .forEach(key -> columns.put(
-                        key.equals("right") ? "accuracy" : key, m -> m.more().getOrDefault(key, "–")));
+                        key.equals(ACCURACY) ? "accuracy" : key, m -> m.more().getOrDefault(key, "–")));
         return columns;
     }
 

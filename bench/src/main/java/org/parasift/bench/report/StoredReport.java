@@ -26,6 +26,9 @@ public record StoredReport(String stem, ReportPage page, boolean isSpeed) {
         String notes = Files.exists(notesFile) ? Files.readString(notesFile) : "";
         try {
             JsonNode json = new ObjectMapper().readTree(Files.readString(file));
+            if (!json.path("run").isObject()) {
+                throw new IllegalArgumentException("no \"run\" object");
+            }
             if (!json.path("tables").isArray()) {
                 return new StoredReport(stem, SpeedPage.of(Report.read(file)).withNotes(notes), true);
             }

@@ -29,6 +29,14 @@ class PagesTest {
     }
 
     @Test
+    void findingComparesWithTheFastestBaselineEvenIfThatWins() {
+        assertThat(SpeedPage.of(report).finding())
+                .endsWith("runs at 400 MB/s, 4.00× the speed of the fastest baseline (The peer0).");
+        assertThat(SpeedPage.of(Samples.report(95, 50, 100)).finding())
+                .endsWith("0.950× the speed of the fastest baseline (The peer1); their error bars overlap.");
+    }
+
+    @Test
     void yardstickIsWhatIsCalledParasiftElseOurFastestElseTheFastest() {
         Measurement peer = Samples.bar("peer", false, 9);
         Measurement fast = Samples.bar("parasift2", true, 8);

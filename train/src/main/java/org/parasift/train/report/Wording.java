@@ -30,7 +30,8 @@ public final class Wording {
         if (name.startsWith("text:")) {
             return text(name.substring("text:".length()), cut, reason.value());
         }
-        return gram(name);
+        boolean absent = reason.value() == 0 && (name.startsWith("word:") || name.startsWith("chars:"));
+        return gram(name) + (absent ? ": no" : "");
     }
 
     /** Describes a feature without a value. */

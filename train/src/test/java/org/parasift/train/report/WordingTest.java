@@ -26,6 +26,7 @@ class WordingTest {
                 "repetition:equal => 1 => repeats an earlier paragraph",
                 "shape:headline => 0 => looks like a headline: no",
                 "word:newsletter => 1 => word “newsletter”",
+                "word:newsletter => 0 => word “newsletter”: no",
                 "word:<3 => 1 => word “<3”",
                 "word:read more => 2 => words “read more”",
                 "word:^ read => 1 => begins with “read”",

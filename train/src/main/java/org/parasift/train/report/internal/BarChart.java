@@ -66,7 +66,9 @@ public record BarChart(String axis, List<Bar> bars) {
         int row = wide ? 24 : 34;
         int longest = bars.stream().mapToInt(bar -> bar.label.length()).max().orElse(0);
         int digits = bars.stream().mapToInt(bar -> bar.text.length()).max().orElse(0);
-        int left = wide ? (int) Math.min(width / 2.0, 20 + CHAR * longest) : 8;
+        Plot.Axis scale = scale();
+        int firstTick = (int) (5 + CHAR * scale.labels().get(0).length() / 2);
+        int left = Math.max(firstTick, wide ? (int) Math.min(width / 2.0, 24 + CHAR * longest) : 0);
         int height = Math.max(1, bars.size()) * row;
         for (int i = 0; i < bars.size(); i++) {
             height += startsGroup(i) ? HEADING : 0;
@@ -75,13 +77,13 @@ public record BarChart(String axis, List<Bar> bars) {
                 "Bar chart: " + axis,
                 wide ? "plot rows wide" : "plot rows narrow",
                 Plot.Frame.around(width, height, left, (int) (14 + CHAR * digits)),
-                scale(),
+                scale,
                 new Plot.Axis("", 0, height, List.of(), List.of()));
         double top = height;
         for (int i = 0; i < bars.size(); i++) {
             Bar bar = bars.get(i);
             if (startsGroup(i)) {
-                plot.text(8, plot.y(top) + 18, "start", "group", shorten(bar.group, width));
+                plot.text(wide ? 0 : left, plot.y(top) + 18, "start", "group", shorten(bar.group, width));
                 top -= HEADING;
             }
             top -= row;
