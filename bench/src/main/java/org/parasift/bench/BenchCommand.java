@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             AccuracyCommand.class,
             ArticlesCommand.class,
             EndToEndCommand.class,
+            HtmlCommand.class,
             LabellingCommand.class,
             QualityCommand.class,
             RenderCommand.class,

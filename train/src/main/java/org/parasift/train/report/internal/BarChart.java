@@ -83,7 +83,7 @@ public record BarChart(String axis, List<Bar> bars) {
         for (int i = 0; i < bars.size(); i++) {
             Bar bar = bars.get(i);
             if (startsGroup(i)) {
-                plot.text(wide ? 0 : left, plot.y(top) + 18, "start", "group", shorten(bar.group, width));
+                plot.text(wide ? 8 : left, plot.y(top) + 18, "start", "group", shorten(bar.group, width));
                 top -= HEADING;
             }
             top -= row;
