@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
@@ -77,7 +78,7 @@ public final class ModelFile {
      * @throws IOException if writing fails
      */
     public static void write(Model model, OutputStream out) throws IOException {
-        out.write(bytes(model));
+        container(ModelSections.version(model), to -> ModelSections.write(model, to), out);
     }
 
     /**
@@ -123,17 +124,21 @@ public final class ModelFile {
     /** Wraps sections in the header and checksum. */
     static byte[] container(int version, Sections sections) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (DataOutputStream out = new DataOutputStream(bytes)) {
-            out.write(MAGIC);
-            out.writeInt(version);
-            sections.write(out);
-            CRC32C sum = new CRC32C();
-            sum.update(bytes.toByteArray());
-            out.writeInt((int) sum.getValue());
+        try {
+            container(version, sections, bytes);
         } catch (IOException e) {
             throw new IllegalStateException("writing into memory", e);
         }
         return bytes.toByteArray();
+    }
+
+    private static void container(int version, Sections sections, OutputStream target) throws IOException {
+        CRC32C sum = new CRC32C();
+        DataOutputStream out = new DataOutputStream(new CheckedOutputStream(target, sum));
+        out.write(MAGIC);
+        out.writeInt(version);
+        sections.write(out);
+        out.writeInt((int) sum.getValue());
     }
 
     static Model parse(byte[] bytes) {

@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -235,7 +234,7 @@ final class ModelSections {
     }
 
     static void section(String tag, DataOutputStream out, Writer writer) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ChunkedBuffer bytes = new ChunkedBuffer();
         try (ModelWriter to = new ModelWriter(bytes)) {
             writer.write(to);
         }
