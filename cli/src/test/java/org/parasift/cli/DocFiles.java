@@ -67,6 +67,12 @@ final class DocFiles {
         Files.writeString(here.resolve("scraped.csv"), scraped);
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random));
+        Path configs = Files.createDirectories(here.resolve("train/configs"));
+        try (Stream<Path> files = Files.list(Run.PROJECT.resolve("train/configs"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, configs.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)

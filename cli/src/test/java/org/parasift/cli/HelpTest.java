@@ -141,7 +141,7 @@ class HelpTest {
         String script = Run.in(root, "", "completion", "fish").out();
         assertThat(script.lines())
                 .contains("complete -c parasift -n '__fish_use_subcommand' -f -a classify"
-                        + " -d 'Writes a verdict on every paragraph'")
+                        + " -d 'Writes a prediction for every paragraph'")
                 .anyMatch(line -> line.startsWith("complete -c parasift -n '__fish_seen_subcommand_from classify' -l to"
                         + " -x -a 'csv jsonl text labels' -d 'csv, jsonl, text, or labels"))
                 .allMatch(line -> line.startsWith("complete -c parasift -n '") && line.endsWith("'"));
