@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +42,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
 
     /** The name of the label file that adds to and overrides the other topic labels. */
     public static final String LABELS = "topics.csv";
+
+    private static final String SUBJECTS = "subjects.csv";
 
     /** AllSides articles outnumber the others, and nearly all are US politics. */
     private static final double ALLSIDES_WEIGHT = 0.4;
@@ -72,8 +75,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
      */
     public static TopicData training(Path data, Path labels) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
-        Map<String, String> subjects = labels(labels.resolve("subjects.csv"), hashes);
-        Map<String, String> unused = new LinkedHashMap<>(labels(labels.resolve(LABELS), hashes));
+        Map<String, String> subjects = table(labels.resolve(SUBJECTS), hashes);
+        Map<String, String> unused = new LinkedHashMap<>(table(labels.resolve(LABELS), hashes));
         Set<String> heldOut =
                 CorpusReader.readCsv(data.resolve("articles-dev.csv"), CsvColumns.USUAL).examples().stream()
                         .map(row -> row.article().id())
@@ -119,7 +122,23 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return new TopicData(articles, hashes);
     }
 
-    private static Map<String, String> labels(Path file, Map<String, String> hashes) throws IOException {
+    /**
+     * Reads the label files alone.
+     *
+     * @param folder the folder with {@link #LABELS} and {@code subjects.csv}
+     * @return the label of each article id
+     * @throws IOException if a file cannot be read
+     */
+    public static Map<String, TopicLabel> labels(Path folder) throws IOException {
+        Map<String, TopicLabel> labels = new TreeMap<>();
+        for (String file : List.of(SUBJECTS, LABELS)) {
+            table(folder.resolve(file), new TreeMap<>())
+                    .forEach((id, topic) -> labels.put(id, Objects.requireNonNull(SPELLINGS.get(topic))));
+        }
+        return labels;
+    }
+
+    private static Map<String, String> table(Path file, Map<String, String> hashes) throws IOException {
         SubjectTable table = SubjectTable.read(file, List.copyOf(SPELLINGS.keySet()));
         hashes.put(file.getFileName().toString(), table.hash());
         return table.subjects();

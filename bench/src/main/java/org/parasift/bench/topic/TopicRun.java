@@ -1,0 +1,202 @@
+package org.parasift.bench.topic;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.parasift.bench.report.BenchException;
+import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
+import org.parasift.bench.report.TableValue.Estimate;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Topic;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Binomial;
+import org.parasift.train.topic.TopicArticle;
+import org.parasift.train.topic.TopicData;
+import org.parasift.train.topic.TopicLabel;
+import org.parasift.train.topic.TopicTraining;
+
+/** Cleans labelled articles as the command line does, and counts the topics that are reported. */
+public final class TopicRun {
+    /** Recent articles with boilerplate and a {@code subject} column. */
+    public static final String RECENT = "fresh-articles.csv";
+
+    /** Older articles with boilerplate, whose topics are in the label files. */
+    public static final String OLDER = "articles-dev.csv";
+
+    private static final String COUNTS = "Articles | Dropped | Review | Kept | Fraction dropped";
+    private static final List<Double> THRESHOLDS = List.of(0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6);
+
+    /** Each side of a 95% interval. */
+    private static final double ONE_SIDED = 0.975;
+
+    private final ArticleCleaner cleaner;
+
+    /**
+     * Prepares a measurement.
+     *
+     * @throws BenchException if the model has no topic model
+     */
+    public TopicRun(Model model) {
+        if (model.topicModel().isEmpty()) {
+            throw new BenchException("the model has no topic model (expected one made by train --shipped)");
+        }
+        this.cleaner = ArticleCleaner.of(ParagraphClassifier.of(model));
+    }
+
+    private record Result(TopicArticle article, Topic topic) {}
+
+    /** Measures the model on the files in the data folder; {@code labels} is the folder of the label files. */
+    public ScoreReport run(Path data, Path labels) throws IOException {
+        TopicData development = TopicData.development(data);
+        SortedMap<String, String> hashes = new TreeMap<>(development.hashes());
+        List<Result> results = development.articles().stream()
+                .map(article -> new Result(article, topic(article.title(), article.text())))
+                .toList();
+        List<Table> tables = List.of(
+                byLabel(results),
+                bySection(results),
+                byThreshold(results),
+                checks(data, labels, hashes),
+                byInput(results));
+        List<Topic> other = topics(results, TopicLabel.OTHER);
+        List<Topic> geopolitics = topics(results, TopicLabel.GEOPOLITICS);
+        long sites = results.stream()
+                .map(result -> result.article().site())
+                .distinct()
+                .count();
+        String input = results.size() + " model-labelled articles from " + sites + " sites";
+        return new ScoreReport("topic", "Topic model", tables, hashes, input)
+                .withFinding(String.format(
+                        Locale.ROOT,
+                        "The topic model drops %d of %d off-topic articles and %d of %d geopolitics articles in the set"
+                                + " on which its threshold was chosen.",
+                        count(other, Topic.Status.OFF_TOPIC),
+                        other.size(),
+                        count(geopolitics, Topic.Status.OFF_TOPIC),
+                        geopolitics.size()));
+    }
+
+    private Topic topic(String title, String text) {
+        return cleaner.withTitle(() -> title).clean(text).topic().orElse(Topic.NOT_CHECKED);
+    }
+
+    private static Table byLabel(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (TopicLabel label : TopicLabel.values()) {
+            rows.add(row(topics(results, label), label.text()));
+        }
+        String text = "No article of `topics-dev` was trained on, but the thresholds were chosen on it. Articles marked"
+                + " for review are kept too. Borderline articles count neither as lost nor as missed. Intervals are"
+                + " exact binomial 95% intervals.";
+        return new Table("By label", text, "Label | " + COUNTS, rows)
+                .withChart("Fraction dropped", "Fraction dropped", "Label");
+    }
+
+    private static Table bySection(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (TopicLabel label : TopicLabel.values()) {
+            results.stream()
+                    .filter(result -> result.article().label() == label)
+                    .collect(Collectors.groupingBy(
+                            result -> result.article().section(), TreeMap::new, Collectors.toList()))
+                    .forEach((section, some) -> rows.add(row(topics(some, label), label.text(), section)));
+        }
+        return new Table("By section", "", "Label | Section | " + COUNTS, rows);
+    }
+
+    private static Table byThreshold(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (double threshold : THRESHOLDS) {
+            List<Object> row = new ArrayList<>(List.of(Double.toString(threshold)));
+            for (TopicLabel label : TopicLabel.values()) {
+                row.add((int) topics(results, label).stream()
+                        .filter(topic -> topic.probability().orElse(1) < threshold)
+                        .count());
+            }
+            rows.add(row);
+        }
+        String text = "Articles dropped at each value of `--subject-threshold`.";
+        return new Table("By threshold", text, "Threshold | Geopolitics | Borderline | Other", rows);
+    }
+
+    private Table checks(Path data, Path labels, Map<String, String> hashes) throws IOException {
+        // The subject column is read in place of the site, to select the geopolitics articles.
+        CsvColumns bySubject = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "subject");
+        Corpus recent = CorpusReader.readCsv(data.resolve(RECENT), bySubject);
+        Corpus older = CorpusReader.readCsv(data.resolve(OLDER), CsvColumns.USUAL);
+        hashes.putAll(recent.hashes());
+        hashes.putAll(older.hashes());
+        List<List<Object>> rows = new ArrayList<>();
+        String geopolitics = TopicLabel.GEOPOLITICS.text();
+        rows.add(row(classify(recent, row -> row.site().equals(geopolitics)), RECENT, geopolitics));
+        Map<String, TopicLabel> known = TopicData.labels(labels);
+        for (TopicLabel label : TopicLabel.values()) {
+            rows.add(row(classify(older, row -> known.get(row.article().id()) == label), OLDER, label.text()));
+        }
+        String text = "Articles with their boilerplate and without a title field. The labels of `" + RECENT
+                + "` count borderline stories as geopolitics, and some of its articles are in the training pool. The articles of `"
+                + OLDER + "` are held out, but their sites are not.";
+        return new Table("Other sets", text, "File | Label | " + COUNTS, rows);
+    }
+
+    private List<Topic> classify(Corpus corpus, Predicate<Example> selected) {
+        return corpus.examples().stream()
+                .filter(selected)
+                .map(Example::article)
+                .distinct()
+                .map(article -> topic("", article.text()))
+                .toList();
+    }
+
+    private Table byInput(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (boolean lead : List.of(false, true)) {
+            for (TopicLabel label : List.of(TopicLabel.GEOPOLITICS, TopicLabel.OTHER)) {
+                List<Topic> topics = results.stream()
+                        .map(Result::article)
+                        .filter(article -> article.label() == label)
+                        .map(article -> topic("", lead ? TopicTraining.lead(article.text()) : article.text()))
+                        .toList();
+                rows.add(row(topics, lead ? "first 50 words" : "whole text", label.text()));
+            }
+        }
+        return new Table("Without a title", "The articles of `topics-dev` again.", "Input | Label | " + COUNTS, rows);
+    }
+
+    private static List<Topic> topics(List<Result> results, TopicLabel label) {
+        return results.stream()
+                .filter(result -> result.article().label() == label)
+                .map(Result::topic)
+                .toList();
+    }
+
+    private static List<Object> row(List<Topic> topics, String... names) {
+        int all = topics.size();
+        int dropped = count(topics, Topic.Status.OFF_TOPIC);
+        int review = count(topics, Topic.Status.REVIEW);
+        Estimate fraction = new Estimate(
+                (double) dropped / Math.max(1, all),
+                Binomial.lowerBound(dropped, all, ONE_SIDED),
+                Binomial.upperBound(dropped, all, ONE_SIDED));
+        List<Object> row = new ArrayList<>(List.of(names));
+        row.addAll(List.of(all, dropped, review, all - dropped - review, fraction));
+        return row;
+    }
+
+    private static int count(List<Topic> topics, Topic.Status status) {
+        return (int) topics.stream().filter(topic -> topic.status() == status).count();
+    }
+}
