@@ -14,6 +14,7 @@ import org.parasift.cli.Main;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
@@ -34,8 +35,8 @@ import picocli.CommandLine.Spec;
         header = "Classifies and cleans a corpus on Apache Spark.",
         footer = """
                 Writes one row per record: id, text, the other input columns, paragraphs (index, start, end, label, \
-                probability, decision), cleaned, removed, outcome, status and reason. A record that cannot be \
-                processed has the status error.
+                probability, decision), cleaned, removed, outcome, status, reason, the topic and page metadata. A \
+                record that cannot be processed has the status error.
 
                 Examples:
                   ./parasift spark crawl/ classified/
@@ -65,6 +66,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
 
     @Option(
             names = "--site-memory",
@@ -131,12 +135,13 @@ public final class ClassifyCorpus implements Callable<Integer> {
             // A Path would collapse the slashes of hdfs://host, so use the option as it was typed.
             List<String> typed =
                     Objects.requireNonNull(spec).findOption("--model").stringValues();
+            MarkupOptions.Choice pages = markup.read(model);
             Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
             articles.readFor(read);
             if (siteMemory) {
                 SiteLines.requireUse(read);
             }
-            return run(spark, read);
+            return run(spark, read, pages);
         } finally {
             if (own) {
                 spark.stop();
@@ -155,7 +160,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         return conf.setIfMissing("spark.app.name", "parasift");
     }
 
-    private int run(SparkSession spark, Model read) throws IOException {
+    private int run(SparkSession spark, Model read, MarkupOptions.Choice pages) throws IOException {
         Configuration configuration = spark.sparkContext().hadoopConfiguration();
         String out = names.get(names.size() - 1);
         CorpusOutput output = CorpusOutput.open(out, configuration, resume);
@@ -163,7 +168,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
         String command = (articles.readOptions() + " " + partSize + " " + siteMemory + " " + to + " "
-                        + ModelOption.fingerprint(read) + " " + CorpusFile.checksum(files))
+                        + ModelOption.fingerprint(read) + pages.text() + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
             console.say("done      already; nothing to resume in " + out);
@@ -172,7 +177,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         CorpusRun run = new CorpusRun(
                 spark,
                 articles.readOptions(),
-                SharedModel.of(read, spark),
+                SharedModel.of(read, pages, spark),
                 output,
                 to == To.PARQUET ? "parquet" : "json",
                 Folders.of(files));

@@ -86,7 +86,7 @@ final class CorpusRun {
         int many = Integer.parseInt(plan[2]);
         StructType columns = (StructType) DataType.fromJson(plan[3]);
         if (siteMemory) {
-            model = SharedModel.of(remembering(slices, columns, tables), spark);
+            model = model.value().with(remembering(slices, columns, tables), spark);
         }
         List<Callable<TaskReport>> batches = new ArrayList<>();
         for (int first = 0; first < slices.size(); first += many) {

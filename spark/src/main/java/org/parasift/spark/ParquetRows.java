@@ -188,7 +188,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
                 texts.of(value, line),
                 how.whole() || how.wholeRecords(),
                 where,
-                new Document.Origin(file, "", Format.JSONL, false, "", Optional.empty()));
+                new Document.Origin(file, "", Format.JSONL, false, "", Optional.empty()).withPageIn(name, value));
     }
 
     private static @Nullable String text(@Nullable Object value) {

@@ -147,7 +147,14 @@ class ClassifyCorpusTest {
                         "removed",
                         "outcome",
                         "parasift_status",
-                        "reason");
+                        "reason",
+                        "topic",
+                        "topic_probability",
+                        "title",
+                        "parasift_author",
+                        "published",
+                        "language",
+                        "url");
         assertThat(rows
                         .selectExpr("to_json(struct(author, body, n, status, tags, text, parasift_status))")
                         .collectAsList()

@@ -57,6 +57,9 @@ final class CleanCommand extends Verb {
     @Mixin
     private final ModelOption model = new ModelOption();
 
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
+
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
@@ -138,6 +141,7 @@ final class CleanCommand extends Verb {
         check(
                 !report.instead() || (elsewhere && !OutputOptions.isDash(removed)),
                 "--report - requires all other output to go to files");
+        MarkupOptions.Choice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
         PhraseOptions.Phrases rules = phrases.rules();
@@ -147,11 +151,11 @@ final class CleanCommand extends Verb {
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
                             + "); use classify to write the labels, or --drop to remove phrases");
         }
-        ArticleCleaner cleaner =
-                rules.applyTo(ArticleCleaner.of(ParagraphClassifier.of(read))).keepAtLeast(least == null ? 0 : least);
+        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read))))
+                .keepAtLeast(least == null ? 0 : least);
         List<Path> others = removed == null || OutputOptions.isDash(removed) ? List.of() : List.of(removed);
         Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
-                + rules.text() + (least == null ? "" : " keep " + least);
+                + pages.text() + rules.text() + (least == null ? "" : " keep " + least);
         int code;
         if (folder == null) {
             code = output.run(console, others, how, files -> toOne(cleaner, files));
@@ -197,7 +201,7 @@ final class CleanCommand extends Verb {
 
             @Override
             public void skip(Document document) {
-                records.skip(document, text -> cleaner.forSite(text::site).clean(text.article()));
+                records.skip(document, text -> text.clean(cleaner));
                 addToReport(cleaner, document, null);
             }
 

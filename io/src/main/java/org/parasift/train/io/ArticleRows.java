@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Puts the rows of articles together, in whatever order they come. Articles come out in the order of first mention, their
- * rows by paragraph, which are numbered from 0, from 1, or on through the whole table. To read tables of any size, take articles out
- * when {@link #isFull}; then an article's rows may stand as far apart as the limit allows. Owned by one thread.
+ * Groups paragraph rows into articles, whatever their order. Articles are returned in order of first appearance.
+ * Paragraphs are numbered from 0, from 1, or through the whole table. To read a table of any size, call {@link #remove}
+ * whenever {@link #isFull} is true. Not thread-safe.
  */
 public final class ArticleRows {
     private static final int OVERHEAD = 200;
@@ -36,11 +36,11 @@ public final class ArticleRows {
     private String last = "";
 
     /**
-     * No rows yet.
+     * Creates an empty buffer.
      *
-     * @param most chars that are held before {@link #isFull}
-     * @param largest most chars that an article may have
-     * @param inOrder whether rows have no numbers and stand in the order of the paragraphs
+     * @param most the number of chars to hold before {@link #isFull} is true
+     * @param largest the maximum length of an article in chars
+     * @param inOrder whether rows have no numbers and are in paragraph order
      */
     public ArticleRows(long most, long largest, boolean inOrder) {
         this.most = most;
@@ -50,7 +50,7 @@ public final class ArticleRows {
 
     private record Paragraph(int number, DataRecord row) {}
 
-    /** The rows of an article, by paragraph. */
+    /** The rows of one article. */
     public static final class Rows {
         private final String article;
         private final List<Paragraph> paragraphs = new ArrayList<>();
@@ -64,16 +64,22 @@ public final class ArticleRows {
             this.line = line;
         }
 
+        /** {@return the name of the article} */
         public String article() {
             return article;
         }
 
-        /** The line of the first row. */
+        /** {@return the line of the first row} */
         public long line() {
             return line;
         }
 
-        /** The rows, a paragraph each; {@link MalformedDataException} if one is wrong, missing or there twice. */
+        /**
+         * Returns the rows.
+         *
+         * @return one record per paragraph, in order
+         * @throws MalformedDataException if a row is invalid, missing or duplicated
+         */
         public List<DataRecord> records() {
             if (wrong != null) {
                 throw wrong;
@@ -82,7 +88,11 @@ public final class ArticleRows {
         }
     }
 
-    /** Takes a row in; one that is wrong spoils its article or, if it names none, the article of the row before it. */
+    /**
+     * Adds a row. An invalid row fails its article, or the previous row's article if it names none.
+     *
+     * @param row the row
+     */
     public void add(DataRecord row) {
         // Sheets typed by hand name an article in its first row only.
         String named = row.text(Field.ARTICLE);
@@ -139,12 +149,16 @@ public final class ArticleRows {
         }
     }
 
-    /** Whether enough rows are held to take the first article out. */
+    /** {@return whether the first article should be removed before more rows are added} */
     public boolean isFull() {
         return size > most;
     }
 
-    /** Takes the article out that was named first; null if there is none. */
+    /**
+     * Removes the article that appeared first.
+     *
+     * @return its rows, or null if the buffer is empty
+     */
     public @Nullable Rows remove() {
         Iterator<Rows> first = articles.values().iterator();
         if (!first.hasNext()) {

@@ -14,9 +14,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file that is replaced in one step when its new content is complete. Until then the content is in {@code NAME.partial}
- * beside it, locked against a second run. A symbolic link stays a link, and the file it points to is replaced; a device or a
- * pipe is written to directly.
+ * Replaces a file in one step once its new content is complete. Until then the content is in {@code NAME.partial},
+ * locked against other runs. Symbolic links are followed and kept. Devices and pipes are written directly.
  */
 public final class AtomicFile implements AutoCloseable {
     /** As many links in a row as systems follow. */
@@ -40,17 +39,35 @@ public final class AtomicFile implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /** Replaces a file by a text; its folder is made if need be. */
+    /**
+     * Replaces a file, creating its folder if necessary.
+     *
+     * @param file the file
+     * @param text the content, written as UTF-8
+     * @throws IOException if writing fails
+     */
     public static void write(Path file, String text) throws IOException {
         write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /** Replaces a file; its folder is made if need be. */
+    /**
+     * Replaces a file, creating its folder if necessary.
+     *
+     * @param file the file
+     * @param content writes the content
+     * @throws IOException if writing fails
+     */
     public static void write(Path file, Content content) throws IOException {
         write(file, content, false);
     }
 
-    /** The same; what is written outlives a power cut from the moment this returns. */
+    /**
+     * Replaces a file and forces it to disk, so that it survives a power failure.
+     *
+     * @param file the file
+     * @param content writes the content
+     * @throws IOException if writing fails
+     */
     public static void writeToDisk(Path file, Content content) throws IOException {
         write(file, content, true);
         Path folder = file.toRealPath().getParent();
@@ -85,7 +102,14 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Opens a file for new content, behind so many bytes of what an interrupted run has left. */
+    /**
+     * Opens a file for new content.
+     *
+     * @param file the file
+     * @param keep the number of bytes to keep from an interrupted run
+     * @return the open file
+     * @throws IOException if it cannot be opened or another run is writing it
+     */
     public static AtomicFile open(Path file, long keep) throws IOException {
         try {
             if (isDevice(file)) {
@@ -105,7 +129,13 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Follows symbolic links to the file that would be written, which need not exist. */
+    /**
+     * Follows symbolic links.
+     *
+     * @param file the path
+     * @return the file that would be written, which need not exist
+     * @throws IOException if the links form a loop or cannot be read
+     */
     public static Path linked(Path file) throws IOException {
         Path target = file;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
@@ -132,7 +162,13 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Opens a file, made if need be, that no other run has open; it is locked until the channel is closed. */
+    /**
+     * Opens and locks a file, creating it if necessary.
+     *
+     * @param file the file
+     * @return a channel that holds the lock until it is closed
+     * @throws IOException if it cannot be opened or another run holds the lock
+     */
     public static FileChannel lock(Path file) throws IOException {
         while (true) {
             FileChannel channel = FileChannel.open(
@@ -157,7 +193,12 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Whether a path is neither a file nor a folder nor nothing: a pipe, {@code /dev/null}. */
+    /**
+     * Checks for a pipe or a device such as {@code /dev/null}.
+     *
+     * @param file the path
+     * @return true if it exists and is neither a regular file nor a folder
+     */
     public static boolean isDevice(Path file) {
         return Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
     }
@@ -175,24 +216,32 @@ public final class AtomicFile implements AutoCloseable {
         return length > 0 && channel.read(last, length - 1) == 1 && last.get(0) != '\n';
     }
 
-    /** Where the content is written, unbuffered. */
+    /** {@return the unbuffered stream for the content} */
     public OutputStream stream() {
         return Channels.newOutputStream(channel);
     }
 
-    /** Whether what an interrupted run has left ends within a line. */
+    /** {@return whether the content kept from an interrupted run ends in the middle of a line} */
     public boolean lineOpen() {
         return lineOpen;
     }
 
-    /** Waits until what has been written is on the disk; some systems tell only then that it is full. */
+    /**
+     * Forces the content to disk. Some systems report a full disk only then.
+     *
+     * @throws IOException if writing fails
+     */
     public void sync() throws IOException {
         if (!partial.equals(file)) {
             channel.force(true);
         }
     }
 
-    /** Replaces the file by what has been written. */
+    /**
+     * Replaces the file with the new content.
+     *
+     * @throws IOException if it cannot be replaced
+     */
     public void complete() throws IOException {
         if (partial.equals(file)) {
             channel.close();

@@ -9,26 +9,34 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Character sets by the names that pages, servers and people give them. The names mean what they mean to a browser, as the
- * <a href="https://encoding.spec.whatwg.org/#names-and-labels">Encoding Standard</a> lists them: {@code iso-8859-1} and
- * {@code us-ascii} are windows-1252, {@code gb2312} is read as GB 18030, which holds it.
+ * Resolves charset names as browsers do, following the <a
+ * href="https://encoding.spec.whatwg.org/#names-and-labels">Encoding Standard</a>. For example, {@code iso-8859-1}
+ * means windows-1252, and {@code gb2312} means GB 18030.
  */
 public final class Charsets {
-    /** What most Western text that is not UTF-8 is in. */
+    /** The most common charset of Western text that is not UTF-8. */
     public static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     private static final Map<String, Charset> BY_LABEL = load();
 
     private Charsets() {}
 
-    /** The character set that a name stands for, in any letter case; empty if nobody knows it, or Java lacks it. */
+    /**
+     * Looks up a charset.
+     *
+     * @param label its name, in any case
+     * @return the charset, or empty if it is unknown or unavailable
+     */
     public static Optional<Charset> ofLabel(String label) {
         return Optional.ofNullable(BY_LABEL.get(label.strip().toLowerCase(Locale.ROOT)));
     }
 
     /**
-     * The character set that a page means by a name in its own {@code meta} element. Whoever could read that element as
-     * ASCII doesn't have UTF-16 before him, so the page is in UTF-8 then.
+     * Looks up the charset declared in a {@code meta} element. UTF-16 means UTF-8 there, because the element was
+     * readable as ASCII.
+     *
+     * @param label the declared name
+     * @return the charset, or empty if it is unknown or unavailable
      */
     public static Optional<Charset> ofMeta(String label) {
         return label.strip().equalsIgnoreCase("x-user-defined")

@@ -4,14 +4,20 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A stream that counts the bytes that are read of it. */
+/** Counts the bytes read from a stream. */
 public final class CountedInput extends FilterInputStream {
     private long count;
 
+    /**
+     * Wraps a stream.
+     *
+     * @param in the stream
+     */
     public CountedInput(InputStream in) {
         super(in);
     }
 
+    /** {@return the number of bytes read so far} */
     public long count() {
         return count;
     }

@@ -2,7 +2,7 @@ package org.parasift.train.io;
 
 import java.io.IOException;
 
-/** A part of a compressed stream is damaged. Whoever reads on gets the next part that is not. */
+/** Reports a damaged part of a compressed stream. Further reads continue with the next intact part. */
 public final class DamagedException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -13,7 +13,7 @@ public final class DamagedException extends IOException {
         this.begun = begun;
     }
 
-    /** Whether some of the damaged part has been read; else what was read is whole. */
+    /** {@return whether some of the damaged part has already been read} */
     public boolean isBegun() {
         return begun;
     }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The records of one file, one after the other. Owned by one thread. */
+/** Reads the records of one file in order. Not thread-safe. */
 public abstract class DataReader implements Closeable {
     final ByteWindow window;
     final RecordOptions options;
@@ -27,7 +27,13 @@ public abstract class DataReader implements Closeable {
         this.articles = new ArticleFields(options, notices);
     }
 
-    /** The next record; null at the end. {@link MalformedDataException} if nothing can be read from here on. */
+    /**
+     * Reads the next record.
+     *
+     * @return the record, or null at the end
+     * @throws IOException if reading fails
+     * @throws MalformedDataException if the rest of the file cannot be read
+     */
     public abstract @Nullable DataRecord next() throws IOException;
 
     /**
@@ -50,32 +56,32 @@ public abstract class DataReader implements Closeable {
         return window.input().charset();
     }
 
-    /** Returns all columns of the last record, if it is a row of a table. */
+    /** {@return all columns of the last record, if it is a table row} */
     public Optional<TableRow> row() {
         return Optional.empty();
     }
 
-    /** Returns the header, if the file is a table. */
+    /** {@return the header, if the file is a table} */
     public Optional<TableRow.Header> header() {
         return Optional.empty();
     }
 
-    /** How many malformed sequences have been replaced. */
+    /** {@return the number of malformed byte sequences replaced so far} */
     public long replaced() {
         return decoder.replaced();
     }
 
-    /** What else the user should know so far. */
+    /** {@return the warnings so far} */
     public Notices notices() {
         return notices;
     }
 
-    /** At the end: what stands after the last record. */
+    /** {@return the text after the last record, once the end has been reached} */
     public String rest() {
         return "";
     }
 
-    /** Whether the records read so far are paragraphs of articles, else texts of their own. */
+    /** {@return whether the records read so far are paragraphs of articles rather than separate texts} */
     public boolean inArticles() {
         return articles.inArticles();
     }

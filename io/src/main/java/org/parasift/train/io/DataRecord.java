@@ -4,23 +4,33 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One record of data: a row of a table or a JSON object.
+ * A table row or JSON object.
  *
- * @param line where it begins, counted from 1
- * @param number that names the record in its file, from 1: of the row, the element of an array, or the line
- * @param values of the wanted fields that the record has
- * @param wrong why it cannot be used, in words that follow the file and line; empty if it can
- * @param json the object, if it is one
- * @param source the bytes of a line that is no record, in Base64; empty else
+ * @param line the line where it starts, counted from 1
+ * @param number its row, array element or line number, counted from 1
+ * @param values the requested fields that it has
+ * @param wrong the reason why it cannot be used, or an empty string
+ * @param json the object, if it is JSON
+ * @param source the bytes of an unreadable line in Base64, or an empty string
  */
 public record DataRecord(
         long line, long number, Map<Field, String> values, String wrong, Optional<JsonObject> json, String source) {
-    /** The value of a field. */
+    /**
+     * Looks up a field.
+     *
+     * @param field the field
+     * @return its value, or empty if the record lacks it
+     */
     public Optional<String> value(Field field) {
         return Optional.ofNullable(values.get(field));
     }
 
-    /** The value of a field; empty text if the record lacks it. */
+    /**
+     * Looks up a field.
+     *
+     * @param field the field
+     * @return its value, or an empty string if the record lacks it
+     */
     public String text(Field field) {
         return values.getOrDefault(field, "");
     }

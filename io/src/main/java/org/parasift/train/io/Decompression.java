@@ -17,11 +17,11 @@ import org.brotli.dec.BrotliInputStream;
 import org.tukaani.xz.XZInputStream;
 
 /**
- * Unpacks files and the bodies of web pages. Files are recognised by their first bytes, whatever they are called; Brotli
- * has none that say so and goes by the suffix {@code .br}. A stream that grows too much is refused as a bomb.
+ * Decompresses files and HTTP bodies. The format is detected from the first bytes, except for Brotli, which requires
+ * the suffix {@code .br}. A stream that expands too much is rejected.
  */
 public final class Decompression {
-    /** How many times as large a stream may become, unless the user says otherwise. */
+    /** The default maximum decompression ratio. */
     public static final int USUAL_RATIO = 200;
 
     /** What is small when unpacked is no bomb, however well it was packed. */
@@ -78,11 +78,13 @@ public final class Decompression {
     }
 
     /**
-     * The content of a file, unpacked if it is packed, even twice.
+     * Decompresses a file, repeatedly if necessary.
      *
-     * @param name of the file
-     * @param largestRatio how many times as large it may become
-     * @throws IOException also if it is packed in a way that is not supported; the message says how to unpack it
+     * @param raw the bytes of the file
+     * @param name the file name
+     * @param largestRatio the maximum decompression ratio
+     * @return the content
+     * @throws IOException if reading fails or the compression is unsupported
      */
     public static InputStream open(InputStream raw, String name, int largestRatio) throws IOException {
         CountedInput packed = new CountedInput(raw);
@@ -99,10 +101,13 @@ public final class Decompression {
     }
 
     /**
-     * The body of a web page, unpacked as its {@code Content-Encoding} says. Crawlers store bodies that they have unpacked
-     * already, and servers name codings that there are not, so the bytes decide where they can.
+     * Decompresses an HTTP body. The bytes take precedence over the header, which is often wrong in crawls.
      *
-     * @param codings names with commas between, the last one applied last
+     * @param body the bytes
+     * @param codings the {@code Content-Encoding} header
+     * @param largestRatio the maximum decompression ratio
+     * @return the content
+     * @throws IOException if the body is damaged
      */
     public static InputStream openBody(byte[] body, String codings, int largestRatio) throws IOException {
         CountedInput packed = new CountedInput(new ByteArrayInputStream(body));

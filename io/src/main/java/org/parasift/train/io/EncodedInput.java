@@ -12,9 +12,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * A stream of text whose ASCII characters are single bytes, so that lines and values can be found before anything is
- * decoded. UTF-16 and UTF-32, told by their byte order mark or by the zeros of Western text, and any set that the user
- * names, become UTF-8; other bytes pass through for {@link TextDecoder}. A byte order mark is left out.
+ * Converts a stream to an ASCII-compatible encoding, so that lines and values can be found before decoding. UTF-16,
+ * UTF-32 and explicitly named charsets become UTF-8; other bytes pass through to {@link TextDecoder}. A byte order mark
+ * is removed.
  */
 public final class EncodedInput extends FilterInputStream {
     private static final int HEAD = 4;
@@ -29,7 +29,14 @@ public final class EncodedInput extends FilterInputStream {
         this.byteOrderMark = byteOrderMark;
     }
 
-    /** Looks at the first bytes of a stream; {@code named} is what the user says that it is in. */
+    /**
+     * Detects the encoding from the first bytes of a stream.
+     *
+     * @param in the stream
+     * @param named the charset given by the user, if any
+     * @return the converted stream
+     * @throws IOException if reading fails
+     */
     public static EncodedInput open(InputStream in, Optional<Charset> named) throws IOException {
         PushbackInputStream start = new PushbackInputStream(in, HEAD);
         byte[] head = start.readNBytes(HEAD);
@@ -55,7 +62,13 @@ public final class EncodedInput extends FilterInputStream {
         return new EncodedInput(passes ? start : new Transcoded(start, set), set, mark > 0);
     }
 
-    /** Whether some bytes begin with others. */
+    /**
+     * Checks for a signature.
+     *
+     * @param head the first bytes of a file
+     * @param with the signature
+     * @return true if {@code head} starts with it
+     */
     public static boolean begins(byte[] head, int... with) {
         for (int i = 0; i < with.length; i++) {
             if (i >= head.length || head[i] != (byte) with[i]) {
@@ -65,7 +78,7 @@ public final class EncodedInput extends FilterInputStream {
         return true;
     }
 
-    /** Whether the stream began with a byte order mark of UTF-8; that of UTF-16 says no more than the set. */
+    /** {@return whether the stream started with a UTF-8 byte order mark} */
     public boolean byteOrderMark() {
         return byteOrderMark && !isTranscoded();
     }

@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What a record can tell, with the names under which tables and JSON have it. */
+/** A field of a record, with the column names that it is known by. */
 public enum Field {
+    /** The text. */
     TEXT("text", "--text-column", """
             body maintext articletext articlebody fulltext content contents articlecontent bodytext textbody rawtext \
             plaintext cleantext cleanedtext newstext pagetext contenthtml contentrendered content:encoded bodyhtml html \
             story article paragraph paragraphs sentence sentences blocks message document \
             texto texte testo tekst \u0442\u0435\u043A\u0441\u0442 inhalt contenu contenido contenuto \
             corpo cuerpo corps artikel articolo artigo"""),
-    /** What names the record. */
+    /** The record's identifier. */
     ID("id", "--id-column", "articleid docid documentid recordid textid uuid guid"),
-    /** What names the article that a paragraph belongs to. */
+    /** The article that a paragraph belongs to. */
     ARTICLE(
             "article",
             "--article-column",
@@ -28,12 +29,13 @@ public enum Field {
             numbered(
                     "paragraph para par absatz sentence sent segment passage chunk block line part",
                     "para par position pos order seq sequence index idx")),
+    /** The label. */
     LABEL("label", "--label-column", "labels class category target tag annotation"),
     /** A finer class. */
     KIND("kind", "--kind-column", ""),
-    /** How sure the label is. */
+    /** The confidence in the label. */
     SURE("sure", "--sure-column", ""),
-    /** Where the article comes from. */
+    /** The site that the article comes from. */
     SITE("site", "--site-column", "");
 
     private final String usual;
@@ -60,7 +62,7 @@ public enum Field {
                 + " " + others;
     }
 
-    /** The name that is looked for first. */
+    /** {@return the default column name} */
     public String usual() {
         return usual;
     }

@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Which column or JSON field holds what. A name counts as it stands; else letter case, blanks, hyphens and underscores don't
- * matter; and where the user has named nothing, another usual name does as well ({@link Field}). An empty name stands for a
- * column that is not there.
+ * Maps fields to column or JSON member names. An exact match is preferred, then one that ignores case and punctuation,
+ * then an alternative name from {@link Field} unless the user gave a name. An empty name means that the column is
+ * absent.
  *
- * @param names of the fields that are wanted
- * @param textNeeded whether there must be a text; else it may stand elsewhere
+ * @param names the name of each requested field
+ * @param textNeeded whether a text column is required
  */
 public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private static final int NONE = -1;
@@ -32,11 +32,16 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     static final Set<String> VALUES =
             Set.of("rendered", "value", "#text", "_text", "$t", "__cdata", "$", "blocks", "sections");
 
+    /** Copies the names. */
     public FieldNames {
         names = Collections.unmodifiableMap(new EnumMap<>(names));
     }
 
-    /** Where there must be a text. */
+    /**
+     * Creates a mapping that requires a text column.
+     *
+     * @param names the name of each requested field
+     */
     public FieldNames(Map<Field, String> names) {
         this(names, true);
     }
@@ -93,7 +98,12 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return name(field).isEmpty();
     }
 
-    /** A name without what people add or leave out: {@code " Article_Text"} is {@code "articletext"}. */
+    /**
+     * Normalizes a name: {@code " Article_Text"} becomes {@code "articletext"}.
+     *
+     * @param name the name
+     * @return the name in lower case, without separators
+     */
     public static String plain(String name) {
         return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
     }
@@ -118,7 +128,13 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return found;
     }
 
-    /** The same, where what is needed must be there; {@link MalformedDataException} if it is not. */
+    /**
+     * Locates the requested fields.
+     *
+     * @param among the column names
+     * @return the column index of each field that is present
+     * @throws MalformedDataException if a required field is missing or a field is ambiguous
+     */
     public Map<Field, Integer> findNeeded(List<String> among) {
         Map<Field, Integer> found = find(among);
         for (Field field : wanted()) {

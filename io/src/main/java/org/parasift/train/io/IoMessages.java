@@ -9,13 +9,19 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** Says what an {@link IOException} means to the person who named the file. */
+/** Formats I/O errors for users. */
 public final class IoMessages {
     private static final Pattern ADDRESS = Pattern.compile("(?i)https?:/");
 
     private IoMessages() {}
 
-    /** One line that begins with the file's name. */
+    /**
+     * Describes an error.
+     *
+     * @param file the file name
+     * @param e the error
+     * @return one line that starts with the file name
+     */
     public static String of(String file, IOException e) {
         if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
             if (ADDRESS.matcher(file).lookingAt()) {
@@ -34,7 +40,12 @@ public final class IoMessages {
         return file + ": " + (reason == null ? "cannot be read (" + e.getClass().getSimpleName() + ")" : reason);
     }
 
-    /** Strips the location and details from an error message, so that failures can be counted by cause. */
+    /**
+     * Strips the location and details from an error message, so that failures can be counted by cause.
+     *
+     * @param message the message
+     * @return its cause
+     */
     public static String cause(String message) {
         return message.replaceFirst("^.*?: (\\S+: )*", "").replaceFirst(";.*| \\(.*| at \\w+ \\d+.*", "");
     }

@@ -9,17 +9,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object, and where in it the text stands. What is not asked for is never parsed into values, so it comes out as it
- * went in, to the last digit.
+ * A JSON object and the position of its text. Other members are never reformatted, so numbers keep every digit.
  *
- * @param line the object on one line: as it stands in the file, but for line breaks between its members, which are blanks
- * @param id the value of the id field; null without one
+ * @param line the object on one line, with line breaks between members replaced by spaces
+ * @param id the value of the id field, or null
  * @param text the value of the text field
- * @param start offset of the opening quote of that value
- * @param end offset after its closing quote
- * @param before what stands in the file between the record before and this one: blank lines, a byte order mark, a comma
- * @param lineEnd what stands behind the object: {@code ␊}, {@code ␍␊}, or nothing
- * @param breaks offsets in {@code line} where the file has a line feed; -1 less the offset for a carriage return
+ * @param start the offset of that value's opening quote
+ * @param end the offset after its closing quote
+ * @param before the input between the previous record and this one
+ * @param lineEnd the line terminator after the object, or an empty string
+ * @param breaks the offsets of the original line feeds in {@code line}; a carriage return is stored as {@code -1 -
+ *     offset}
  */
 public record JsonObject(
         String line,
@@ -32,21 +32,28 @@ public record JsonObject(
         List<Integer> breaks) {
     private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
+    /** Copies the line breaks. */
     public JsonObject {
         breaks = List.copyOf(breaks);
     }
 
-    /** All members of the object. */
+    /** {@return the parsed object} */
     public JsonNode tree() {
         return JsonFields.tree(line);
     }
 
-    /** The object as it stands in the file, with what stands before and behind it. */
+    /** {@return the object as it appears in the input, including the text before it and its line terminator} */
     public String original() {
         return before + withBreaks(line, breaks) + lineEnd;
     }
 
-    /** An object on one line with its line breaks again. */
+    /**
+     * Restores the line breaks of an object.
+     *
+     * @param line the object on one line
+     * @param breaks offsets as in {@link #breaks()}
+     * @return the original object
+     */
     public static String withBreaks(String line, Iterable<Integer> breaks) {
         StringBuilder object = new StringBuilder(line);
         breaks.forEach(at -> object.setCharAt(at < 0 ? -1 - at : at, at < 0 ? '\r' : '\n'));
@@ -54,10 +61,12 @@ public record JsonObject(
     }
 
     /**
-     * The object with one more field.
+     * Adds a field.
      *
-     * @param newText what stands in the place of the text; empty if that stays
-     * @param value of the field, JSON already
+     * @param newText a replacement for the text, or empty to keep it
+     * @param field the name of the new field
+     * @param value its value as JSON
+     * @return the object on one line
      */
     public String with(Optional<String> newText, String field, String value) {
         // An empty text keeps its original form, which may be null.
@@ -68,7 +77,12 @@ public record JsonObject(
         return object.substring(0, brace) + ", " + quote(field) + ": " + value + object.substring(brace);
     }
 
-    /** Text as a JSON string; half of a surrogate pair, which UTF-8 cannot hold, is escaped. */
+    /**
+     * Formats a JSON string, escaping unpaired surrogates.
+     *
+     * @param text the text
+     * @return the quoted string
+     */
     public static String quote(String text) {
         String json = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
         for (int i = 0; i < json.length(); i++) {

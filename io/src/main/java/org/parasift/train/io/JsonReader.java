@@ -20,9 +20,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON objects of a file as records: one a line, over several lines, in an array, or in an object that wraps one. A broken
- * line is a record that says so, and the next one follows. What stands between the objects is kept, so that the file can be
- * put together again.
+ * Reads JSON objects, whether one per line, pretty-printed, or nested in arrays and wrappers. A broken line becomes a
+ * failed record. The text between objects is kept, so that the file can be restored.
  */
 public final class JsonReader extends DataReader {
     private static final int MOST_NAMES = 100;
@@ -45,7 +44,14 @@ public final class JsonReader extends DataReader {
     private long elements;
     private boolean blankTexts;
 
-    /** The records of a stream; what stands before it are blank lines at the end of another file. */
+    /**
+     * Creates a reader.
+     *
+     * @param in the decompressed bytes
+     * @param options field names and limits
+     * @param before the blank lines that ended the previous file
+     * @throws IOException if reading fails
+     */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
         this(new ByteWindow(EncodedInput.open(in, options.encoding())), options, before);
     }

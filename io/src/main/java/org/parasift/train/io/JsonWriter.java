@@ -18,19 +18,46 @@ public final class JsonWriter {
 
     private final StringBuilder json = new StringBuilder("{");
 
+    /**
+     * Adds a string.
+     *
+     * @param field the name
+     * @param text the value
+     * @return this writer
+     */
     public JsonWriter put(String field, String text) {
         return putJson(field, JsonObject.quote(text));
     }
 
+    /**
+     * Adds an integer.
+     *
+     * @param field the name
+     * @param number the value
+     * @return this writer
+     */
     public JsonWriter put(String field, long number) {
         return putJson(field, Long.toString(number));
     }
 
+    /**
+     * Adds an array of objects.
+     *
+     * @param field the name
+     * @param objects the elements
+     * @return this writer
+     */
     public JsonWriter put(String field, List<JsonWriter> objects) {
         return putJson(field, objects.toString()); // lists are written as in JSON
     }
 
-    /** Adds a field whose value is JSON already. */
+    /**
+     * Adds a value that is already formatted.
+     *
+     * @param field the name
+     * @param value the value as JSON
+     * @return this writer
+     */
     public JsonWriter putJson(String field, String value) {
         json.append(json.length() == 1 ? "\"" : ", \"")
                 .append(field)
@@ -44,7 +71,12 @@ public final class JsonWriter {
         return json + "}";
     }
 
-    /** A tree or a record on indented lines, the last one ended; with line feeds on every platform. */
+    /**
+     * Pretty-prints a value, with line feeds on every platform.
+     *
+     * @param value a tree or record
+     * @return the JSON, ending with a line feed
+     */
     public static String indented(Object value) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
         printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));

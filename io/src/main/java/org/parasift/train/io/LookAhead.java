@@ -7,21 +7,31 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/**
- * A stream whose first bytes are known before anyone reads them. What goes wrong behind them is told when a reader gets there.
- */
+/** Exposes the first bytes of a stream without consuming them. Errors are deferred until a read reaches them. */
 public final class LookAhead extends FilterInputStream {
     private final byte[] head;
     private int held;
     private int next;
     private @Nullable Exception trouble;
 
-    /** Looks at the first bytes, at most so many; it waits for all of them, or is content with one. */
+    /**
+     * Reads the first bytes.
+     *
+     * @param in the stream
+     * @param most the maximum number of bytes
+     * @param wait true to wait for all of them, false to wait for one
+     */
     public LookAhead(InputStream in, int most, boolean wait) {
         this(in, most, bytes -> !wait);
     }
 
-    /** Reads at most the given number of bytes, and stops waiting for more once they are {@code enough}. */
+    /**
+     * Reads the first bytes.
+     *
+     * @param in the stream
+     * @param most the maximum number of bytes
+     * @param enough returns true once no more are needed
+     */
     public LookAhead(InputStream in, int most, Predicate<byte[]> enough) {
         super(in);
         this.head = new byte[most];
@@ -36,7 +46,7 @@ public final class LookAhead extends FilterInputStream {
         }
     }
 
-    /** The first bytes, fewer than asked for if the stream has no more. */
+    /** {@return a copy of the first bytes} */
     public byte[] head() {
         return Arrays.copyOf(head, held);
     }

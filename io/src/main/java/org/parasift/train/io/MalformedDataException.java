@@ -3,10 +3,7 @@ package org.parasift.train.io;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/**
- * Data that cannot be read as it stands: what was found and what was expected. Whoever knows the file's name puts it before
- * the message.
- */
+/** Reports unreadable data. The caller adds the file name to the message. */
 public final class MalformedDataException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int LONGEST_VALUE = 80;
@@ -14,24 +11,40 @@ public final class MalformedDataException extends RuntimeException {
 
     private final long line;
 
-    /** What was found, and what was expected; the line is counted from 1, and 0 if the trouble has none. */
+    /**
+     * Creates an exception for an unexpected value.
+     *
+     * @param line the line, counted from 1, or 0 if there is none
+     * @param found what was found
+     * @param expected what was expected
+     */
     public MalformedDataException(long line, String found, String expected) {
         super(found + " (expected " + expected + ")");
         this.line = line;
     }
 
-    /** Says what is wrong in words that hold what was expected already. */
+    /**
+     * Creates an exception with a complete message.
+     *
+     * @param line the line, counted from 1, or 0 if there is none
+     * @param message the message
+     */
     public MalformedDataException(long line, String message) {
         super(message);
         this.line = line;
     }
 
-    /** The line, counted from 1; 0 if the trouble has none. */
+    /** {@return the line, counted from 1, or 0 if there is none} */
     public long line() {
         return line;
     }
 
-    /** A value between quotes, made fit for a message: control characters visible, long ones cut. */
+    /**
+     * Formats a value for a message.
+     *
+     * @param value the value
+     * @return the value in quotes, truncated and with control characters made visible
+     */
     public static String quote(String value) {
         String shown = value.length() > LONGEST_VALUE ? value.substring(0, LONGEST_VALUE) + "…" : value;
         String visible = CONTROL.matcher(shown)

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a reader has left out or had to guess, by kind, so that the user hears of it once and not for each record. Owned by
- * one thread.
- */
+/** Collects warnings by kind, so that each is reported once rather than for every record. Not thread-safe. */
 public final class Notices implements Serializable {
     private static final long serialVersionUID = 1;
 
@@ -27,7 +24,12 @@ public final class Notices implements Serializable {
         long count;
     }
 
-    /** One more case of what was done, as the message says it; the place is the file, and the line if it has one. */
+    /**
+     * Adds a warning.
+     *
+     * @param kind the message
+     * @param place the file, and the line if there is one
+     */
     public void add(String kind, String place) {
         Places places = byKind.computeIfAbsent(kind, key -> new Places());
         places.count++;
@@ -36,18 +38,28 @@ public final class Notices implements Serializable {
         }
     }
 
-    /** One record that is left out, why, and behind that a hint how to have it read or refused, or nothing. */
+    /**
+     * Counts a skipped record and adds a warning.
+     *
+     * @param cause the reason
+     * @param hint advice to append to the message, or an empty string
+     * @param place the file, and the line if there is one
+     */
     public void skip(String cause, String hint, String place) {
         skipped.merge(cause, 1L, Long::sum);
         add(cause + ", left out" + hint, place);
     }
 
-    /** How many records were left out, by cause. */
+    /** {@return the number of skipped records by cause} */
     public Map<String, Long> skipped() {
         return Collections.unmodifiableMap(skipped);
     }
 
-    /** All cases of another reader, too. */
+    /**
+     * Merges the warnings of another reader.
+     *
+     * @param others the warnings to add
+     */
     public void addAll(Notices others) {
         others.skipped.forEach((cause, count) -> skipped.merge(cause, count, Long::sum));
         others.byKind.forEach((kind, more) -> {
@@ -57,7 +69,7 @@ public final class Notices implements Serializable {
         });
     }
 
-    /** A line for each kind: {@code articles.csv:3, articles.csv:9 and 12 more: no label, left out}. */
+    /** {@return one message per kind, starting with its first places} */
     public List<String> lines() {
         return byKind.entrySet().stream()
                 .map(entry -> {

@@ -5,17 +5,17 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * How the records of a file are read.
+ * Controls how a table or JSON file is read.
  *
- * @param name of the file, for messages
- * @param fields what is wanted of a record, and under which names; a text always is
- * @param encoding of the file, if the user says it
+ * @param name the file name for messages
+ * @param fields the requested fields and their names
+ * @param encoding the charset, if the user gave one
  * @param lenient whether malformed bytes are replaced and counted
- * @param largest most bytes that a record may have
- * @param markup gives the text of what is HTML, and the very same string if it is none
- * @param apart whether records stay texts of their own though they are paragraphs of articles; then a notice says so
- * @param columns whether a row of a table has all its columns, as a JSON object
- * @param firstLine the number of the first line of JSON; more than 1 for a part of a file
+ * @param largest the maximum size of a record in bytes
+ * @param markup converts HTML to text and returns other strings unchanged
+ * @param apart whether records stay separate even if they are paragraphs of an article
+ * @param columns whether table rows keep all their columns, as a JSON object
+ * @param firstLine the number of the first line, which is greater than 1 for part of a file
  */
 public record RecordOptions(
         String name,
@@ -27,12 +27,25 @@ public record RecordOptions(
         boolean apart,
         boolean columns,
         long firstLine) {
-    /** For whole files without HTML; paragraphs of articles belong together. */
+    /**
+     * Creates options for a whole file that join paragraphs and do not convert HTML.
+     *
+     * @param name the file name for messages
+     * @param fields the requested fields and their names
+     * @param encoding the charset, if the user gave one
+     * @param lenient whether malformed bytes are replaced and counted
+     * @param largest the maximum size of a record in bytes
+     */
     public RecordOptions(String name, FieldNames fields, Optional<Charset> encoding, boolean lenient, long largest) {
         this(name, fields, encoding, lenient, largest, UnaryOperator.identity(), false, false, 1);
     }
 
-    /** Why a record is none that is larger than this. */
+    /**
+     * Describes an oversized record.
+     *
+     * @param largest the limit in bytes
+     * @return the message
+     */
     public static String tooLarge(long largest) {
         return "a record of more than " + largest + " bytes (see --largest-record)";
     }

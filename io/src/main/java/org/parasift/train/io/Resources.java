@@ -6,11 +6,17 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
-/** Reads the texts that the program itself brings along. */
+/** Reads text resources from the class path. */
 public final class Resources {
     private Resources() {}
 
-    /** A text in UTF-8 that stands beside a class, with line feeds on every platform. */
+    /**
+     * Reads a UTF-8 resource.
+     *
+     * @param owner a class in the resource's package
+     * @param name the resource name
+     * @return the text, with line feeds on every platform
+     */
     public static String text(Class<?> owner, String name) {
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");

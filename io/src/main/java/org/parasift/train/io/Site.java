@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which site an article is of. In this order: what its record or a folder such as {@code site=cnn} says under one of the names of
- * sites, the host of its address, its source, the first folder that is more than a number.
+ * Determines an article's site. It tries, in order, a site field or a folder such as {@code site=cnn}, the host of the
+ * URL, the source field, and the first folder whose name is not a number.
  */
 public final class Site {
     /** As {@link FieldNames#plain} gives them, the surest first. */
@@ -30,11 +30,12 @@ public final class Site {
     private Site() {}
 
     /**
-     * The site of an article; empty if nothing tells.
+     * Determines the site.
      *
-     * @param members the texts that its record has, by their names
-     * @param id what the article is called, which of a crawl is its address
-     * @param folder where it was found, with a slash behind each name
+     * @param members the record's values by field name
+     * @param id the record's id, which is its URL in a crawl
+     * @param folder the folder where it was found, with a slash after each name
+     * @return the site, or an empty string if it is unknown
      */
     public static String of(Map<String, String> members, String id, String folder) {
         Map<String, String> known = new HashMap<>();

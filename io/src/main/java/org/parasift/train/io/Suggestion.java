@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the name that was meant by a mistyped one, by edit distance. */
+/** Suggests corrections for mistyped names by edit distance. */
 public final class Suggestion {
     private static final int LETTERS_PER_ERROR = 3;
     private static final int SHORTEST_BEGINNING = 3;
@@ -19,8 +19,12 @@ public final class Suggestion {
     private Suggestion() {}
 
     /**
-     * The likeliest of the known names; empty if none is near. One letter in three may be wrong, a file's suffix not
-     * counted, and the beginning of a single name is enough.
+     * Finds the closest name. One letter in three may be wrong, not counting a file suffix; a unique prefix also
+     * matches.
+     *
+     * @param typed the mistyped name
+     * @param known the valid names
+     * @return the closest one, or empty if none is close
      */
     public static Optional<String> of(String typed, Iterable<String> known) {
         String lower = typed.toLowerCase(Locale.ROOT);
@@ -45,7 +49,12 @@ public final class Suggestion {
         return Optional.of(best.isEmpty() && isBeginning ? begun : best).filter(name -> !name.isEmpty());
     }
 
-    /** A path that exists and was likely meant by one that doesn't: the first wrong name in it is replaced. */
+    /**
+     * Corrects the first wrong name in a path.
+     *
+     * @param missing a path that does not exist
+     * @return a similar path that exists, if any
+     */
     public static Optional<Path> of(Path missing) {
         Path wrong = missing;
         Path folder = missing.toAbsolutePath().getParent();
@@ -71,7 +80,12 @@ public final class Suggestion {
         }
     }
 
-    /** The question for a message, with a blank behind it: {@code did you mean train? }; empty without a suggestion. */
+    /**
+     * Formats a suggestion for a message.
+     *
+     * @param likely the suggestion
+     * @return a question such as {@code "did you mean train? "}, or an empty string
+     */
     public static String question(Optional<?> likely) {
         return likely.map(name -> "did you mean " + name + "? ").orElse("");
     }

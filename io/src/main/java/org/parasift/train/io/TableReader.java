@@ -13,9 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
- * The rows of a table with a header, whatever stands between its values ({@link TableHeader}). A row that is too large, has
- * another number of columns than the header, or is not text is a record that says so, and the next one follows. Only where
- * quotes are not as in RFC 4180, and can't be meant in another way either, is nothing behind them to be trusted.
+ * Reads the rows of a delimited table with a header. A row that is too large, has the wrong number of values or is not
+ * text becomes a failed record. Only quotes that cannot be interpreted end the file.
  */
 public final class TableReader extends DataReader {
     /** A row is compared with the header if it has at most so many bytes for each char of a name and for each column. */
@@ -43,7 +42,14 @@ public final class TableReader extends DataReader {
             new RowSampler(articles, this::read, () -> lastRow, () -> window.size() == 0 && stalled.getAsBoolean());
     private boolean begun;
 
-    /** Reads as far as the header; {@link MalformedDataException} if there is none that names a text. */
+    /**
+     * Reads up to the header.
+     *
+     * @param in the decompressed bytes
+     * @param options column names and limits
+     * @throws IOException if reading fails
+     * @throws MalformedDataException if no header names a text column
+     */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
         this(new ByteWindow(EncodedInput.open(in, options.encoding())), options);
     }
@@ -78,7 +84,12 @@ public final class TableReader extends DataReader {
         });
     }
 
-    /** Whether the table has a column for a field. */
+    /**
+     * Checks for a column.
+     *
+     * @param field the field
+     * @return true if the table has a column for it
+     */
     public boolean has(Field field) {
         return columns.containsKey(field);
     }

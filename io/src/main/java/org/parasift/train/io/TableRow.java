@@ -21,6 +21,7 @@ import java.util.Set;
  * @param position the index of the row in its file if rows are grouped into articles; otherwise -1
  */
 public record TableRow(Header header, List<String> cells, List<String> literals, String source, long position) {
+    /** Copies the values. */
     public TableRow {
         cells = List.copyOf(cells);
         literals = List.copyOf(literals);
@@ -30,12 +31,22 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         this(header, cells, literals, source, -1);
     }
 
-    /** Returns a copy with another {@link #source()}. */
+    /**
+     * Replaces the {@link #source()}.
+     *
+     * @param bytes the new source
+     * @return the copy
+     */
     public TableRow withSource(String bytes) {
         return new TableRow(header, cells, literals, bytes, position);
     }
 
-    /** Returns a copy with another {@link #position()}. */
+    /**
+     * Replaces the {@link #position()}.
+     *
+     * @param index the new position
+     * @return the copy
+     */
     public TableRow at(long index) {
         return new TableRow(header, cells, literals, source, index);
     }
@@ -50,11 +61,16 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
      * @param byteOrderMark the byte order mark, or an empty string
      */
     public record Header(List<String> names, int text, char separator, String lineEnd, String byteOrderMark) {
+        /** Copies the names. */
         public Header {
             names = List.copyOf(names);
         }
 
-        /** Returns unique names, following pandas: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat. */
+        /**
+         * Makes the names unique as pandas does: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat.
+         *
+         * @return one key per column
+         */
         public List<String> keys() {
             Set<String> keys = new LinkedHashSet<>();
             Map<String, Integer> repeats = new HashMap<>();
@@ -69,14 +85,24 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         }
     }
 
-    /** Creates a row from named values, one of which is {@code text}. */
+    /**
+     * Creates a row from named values.
+     *
+     * @param values the values, one of which is named {@code text}
+     * @return the row
+     */
     public static TableRow of(Map<String, String> values) {
         List<String> names = List.copyOf(values.keySet());
         return new TableRow(
                 new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of(), "");
     }
 
-    /** Creates a row from the top-level members of an object. A nested text moves to a column of its own. */
+    /**
+     * Creates a row from the top-level members of an object. A nested text moves to a column of its own.
+     *
+     * @param object the object
+     * @return the row
+     */
     public static TableRow of(JsonObject object) {
         List<String> names = new ArrayList<>();
         List<String> cells = new ArrayList<>();
@@ -114,12 +140,17 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         return new TableRow(new Header(names, text, ',', "\n", ""), cells, literals, "");
     }
 
-    /** Returns the total length of the values and their separators. */
+    /** {@return the total length of the values and their separators} */
     public long size() {
         return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
     }
 
-    /** Returns a value, or an empty string if the row is too short. */
+    /**
+     * Looks up a value.
+     *
+     * @param column the column index
+     * @return the value, or an empty string if the row is too short
+     */
     public String cell(int column) {
         return column < cells.size() ? cells.get(column) : "";
     }

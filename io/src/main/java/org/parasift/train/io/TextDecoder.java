@@ -14,12 +14,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Text out of bytes: UTF-8, and windows-1252 where the bytes are not UTF-8 and look like Western text. What is neither, and
- * NUL, is an error that names the byte, or, if the decoder is lenient, replaced by U+FFFD and counted. One decoder serves
- * one file; owned by one thread.
+ * Decodes UTF-8, falling back to windows-1252 for bytes that look like Western text. Other invalid bytes and NUL are
+ * errors, or become U+FFFD if the decoder is lenient. Use one decoder per file. Not thread-safe.
  */
 public final class TextDecoder {
-    /** What the user is told of a text that is not UTF-8 and yet has been read. */
+    /** The warning for text that was read as windows-1252. */
     public static final String GUESSED = "not UTF-8, read as windows-1252 (see --encoding)";
 
     private final boolean western;
@@ -29,33 +28,44 @@ public final class TextDecoder {
     private boolean byteOrderMark;
     private boolean utf8 = true;
 
-    /** A decoder of one file: whether windows-1252 is recognised, and whether what is malformed is replaced. */
+    /**
+     * Creates a decoder.
+     *
+     * @param western whether to detect windows-1252
+     * @param lenient whether to replace malformed bytes
+     */
     public TextDecoder(boolean western, boolean lenient) {
         this.western = western;
         this.lenient = lenient;
     }
 
-    /** How many malformed sequences and NUL chars were replaced. */
+    /** {@return the number of malformed sequences and NUL chars replaced} */
     public long replaced() {
         return replaced;
     }
 
-    /** Whether the text that was decoded last was taken for windows-1252. */
+    /** {@return whether the last text was read as windows-1252} */
     public boolean guessed() {
         return guessed;
     }
 
-    /** Whether the file that was decoded whole began with a byte order mark. */
+    /** {@return whether the last whole file started with a byte order mark} */
     public boolean byteOrderMark() {
         return byteOrderMark;
     }
 
-    /** Whether the file that was decoded whole was in UTF-8. */
+    /** {@return whether the last whole file was UTF-8} */
     public boolean isUtf8() {
         return utf8;
     }
 
-    /** A whole file, in the character set that the user names or that {@link EncodedInput} finds. */
+    /**
+     * Decodes a whole file.
+     *
+     * @param bytes its content
+     * @param named the charset given by the user, if any
+     * @return the text without a byte order mark
+     */
     public String decodeFile(byte[] bytes, Optional<Charset> named) {
         try (EncodedInput in = EncodedInput.open(new ByteArrayInputStream(bytes), named)) {
             byte[] encoded = in.readAllBytes();
@@ -70,10 +80,15 @@ public final class TextDecoder {
     }
 
     /**
-     * Some of the bytes, without a byte order mark.
+     * Decodes a range of bytes.
      *
-     * @param offset of the first of them in its file, for the message
-     * @throws MalformedDataException if they are no text and the decoder is strict; its line is counted from the first byte
+     * @param bytes the buffer
+     * @param from the start index
+     * @param to the end index, exclusive
+     * @param offset the position of the range in its file, for messages
+     * @return the text
+     * @throws MalformedDataException if the bytes are not text and the decoder is strict; lines count from the start of
+     *     the range
      */
     public String decode(byte[] bytes, int from, int to, long offset) {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);

@@ -3,7 +3,7 @@ package org.parasift.train.io;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** Files that are not read, by what stands at their beginning, and the way to make text of them. */
+/** Recognizes unsupported file formats and suggests how to convert them. */
 public final class UnsupportedFormat {
     /** How a file begins, what stands somewhere behind that, what it is, and what is expected. */
     private record Format(String start, String within, String found, String expected) {}
@@ -50,7 +50,12 @@ public final class UnsupportedFormat {
 
     private UnsupportedFormat() {}
 
-    /** Throws a {@link MalformedDataException} if a file that begins so is one of these. */
+    /**
+     * Rejects a file in an unsupported format.
+     *
+     * @param head the first bytes of the file
+     * @throws MalformedDataException if the format is unsupported
+     */
     public static void refuse(byte[] head) {
         String bytes = new String(head, StandardCharsets.ISO_8859_1);
         for (Format format : FORMATS) {

@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The texts of a file, whatever form their values have: HTML, a list of paragraphs as Python or JSON writes it, or one line
- * with {@code \n} in it, as databases write tables between tabs. What is changed is told. Owned by one thread.
+ * Converts values to plain text: HTML, lists of paragraphs in Python or JSON syntax, and escaped line breaks in TSV.
+ * Each conversion is reported. Not thread-safe.
+ *
+ * @param options the file name and the HTML converter
+ * @param notices receives the warnings
  */
 public record WrittenText(RecordOptions options, Notices notices) {
     private static final ObjectMapper LISTS = JsonMapper.builder()
@@ -25,7 +28,13 @@ public record WrittenText(RecordOptions options, Notices notices) {
     /** Not the beginning of a name in a Windows path. */
     private static final Pattern LINE_END = Pattern.compile("\\\\n(?=\\\\|$|[^\\p{Ll}_])");
 
-    /** The text of a value that stands in a line. */
+    /**
+     * Converts a value.
+     *
+     * @param value the cell or field
+     * @param line its line, for warnings
+     * @return the plain text
+     */
     public String of(String value, long line) {
         String text = listed(value);
         if (!text.equals(value)) {

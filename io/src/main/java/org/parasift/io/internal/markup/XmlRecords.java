@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,14 +52,16 @@ final class XmlRecords {
     /** Returns the articles at or below an element, in document order. */
     static List<Element> in(Element root) {
         Set<Element> records = new HashSet<>(find(root, false, 0));
-        Map<Group, List<Element>> groups = new LinkedHashMap<>();
+        Map<Group, Set<Element>> groups = new LinkedHashMap<>();
         collect(root, root, root, records, groups);
         Set<String> kinds = records.stream().map(XmlRecords::name).collect(Collectors.toCollection(HashSet::new));
         groups.keySet().stream().filter(group -> records.contains(group.scope)).forEach(group -> kinds.add(group.name));
         List<Element> repeated = new ArrayList<>();
+        Map<Element, Boolean> titles = new HashMap<>();
+        Predicate<Element> titled = element -> titles.computeIfAbsent(element, XmlRecords::hasTitle);
         groups.forEach((group, holders) -> {
             boolean known = kinds.contains(group.name) && !records.contains(group.scope);
-            if (known || (holders.size() > 1 && areArticles(holders, group.scope))) {
+            if (known || (holders.size() > 1 && areArticles(List.copyOf(holders), group.scope, titled))) {
                 repeated.addAll(holders);
             }
         });
@@ -103,7 +106,12 @@ final class XmlRecords {
                                 && (isArticleName(name(found.get(0)))
                                         || name(found.get(0)).equals(name)));
         if (record && found.size() <= 1 && !nestedArticle) {
-            return found.isEmpty() || ownText || ARTICLES.contains(name) ? List.of(element) : found;
+            // The text column of a row may be called "article".
+            boolean column = !found.isEmpty()
+                    && children.contains(found.get(0))
+                    && found.get(0).childrenSize() == 0
+                    && found.get(0).attributesSize() == 0;
+            return found.isEmpty() || ownText || column || ARTICLES.contains(name) ? List.of(element) : found;
         }
         if ((ownText || ownProse) && !name.equals("envelope")) {
             found.add(0, element);
@@ -146,7 +154,7 @@ final class XmlRecords {
 
     /** Attributes all prose to its holder: the nearest element that is not a paragraph or a similar part. */
     private static void collect(
-            Element element, Element outer, Element around, Set<Element> records, Map<Group, List<Element>> groups) {
+            Element element, Element outer, Element around, Set<Element> records, Map<Group, Set<Element>> groups) {
         String name = name(element);
         if (isAnnotation(element) || TITLES.contains(name)) {
             return;
@@ -154,10 +162,8 @@ final class XmlRecords {
         Element scope = records.contains(element) ? element : around;
         Element holder = isPart(name) ? outer : element;
         if (!holder.equals(scope) && isProse(element.ownText())) {
-            List<Element> holders = groups.computeIfAbsent(new Group(scope, name(holder)), key -> new ArrayList<>());
-            if (holders.isEmpty() || !holders.get(holders.size() - 1).equals(holder)) {
-                holders.add(holder);
-            }
+            groups.computeIfAbsent(new Group(scope, name(holder)), key -> new LinkedHashSet<>())
+                    .add(holder);
         }
         for (Element child : element.children()) {
             collect(child, holder, scope, records, groups);
@@ -165,7 +171,7 @@ final class XmlRecords {
     }
 
     /** Returns whether elements of one name are separate articles rather than the parts of one. */
-    private static boolean areArticles(List<Element> holders, Element scope) {
+    private static boolean areArticles(List<Element> holders, Element scope, Predicate<Element> hasTitle) {
         Element first = holders.get(0);
         Element parent = first.parent();
         if (parent == null
@@ -173,14 +179,14 @@ final class XmlRecords {
             return false;
         }
         String kind = name(scope);
-        boolean titled = hasTitle(parent) || hasTitle(scope);
+        boolean titled = hasTitle.test(parent) || hasTitle.test(scope);
         boolean named = ARTICLES.contains(kind) || RECORDS.contains(kind);
         boolean mayBeCollection = !named
                 || (scope.parent() instanceof Document
                         && (kind.matches("doc|document|result") || name(first).equals("text")));
         if (titled && (named || !holders.stream().allMatch(XmlRecords::isIdentified))) {
             // Holders that have a title each are articles, whatever they are in.
-            return !parent.equals(scope) && !parent.equals(holders.get(1).parent()) && hasTitle(parent) && !named;
+            return !parent.equals(scope) && !parent.equals(holders.get(1).parent()) && hasTitle.test(parent) && !named;
         }
         return mayBeCollection || holders.stream().allMatch(XmlRecords::isIdentified);
     }

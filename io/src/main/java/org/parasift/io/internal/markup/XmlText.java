@@ -166,7 +166,7 @@ public final class XmlText {
         boolean fields = inCollection
                 && article.ownText().isBlank()
                 && (!XmlRecords.attributeText(article).isEmpty()
-                        || children.stream().anyMatch(child -> XmlRecords.isBody(name(child))));
+                        || children.stream().anyMatch(XmlText::isTextColumn));
         if (!structured && !fields) {
             return List.of(article);
         }
@@ -180,9 +180,19 @@ public final class XmlText {
                                     ? !name.equals("head") && child.text().length() >= XmlRecords.PROSE_CHARS
                                     : XmlRecords.isBody(name)
                                             || PARAGRAPHS.contains(name)
+                                            || XmlRecords.isPart(name)
                                             || (!ABOUT.contains(name) && XmlRecords.isProse(child.text())));
                 })
                 .toList();
+    }
+
+    private static boolean isTextColumn(Element child) {
+        String name = name(child);
+        return XmlRecords.isBody(name)
+                || (child.childrenSize() == 0
+                        && !XmlRecords.isPart(name)
+                        && !LEADS.contains(name)
+                        && XmlRecords.isProse(child.text()));
     }
 
     private static final class Lines implements NodeFilter {

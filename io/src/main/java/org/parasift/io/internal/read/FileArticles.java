@@ -19,7 +19,6 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.EmbeddedHtml;
-import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.markup.XmlText;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.Notices;
@@ -95,7 +94,8 @@ final class FileArticles extends DocumentReader {
         }
         List<String> pages = EmbeddedHtml.roots(markup(bytes, options.encoding()));
         for (int i = 0; i < pages.size(); i++) {
-            add(id(i, pages.size()), HtmlText.of(pages.get(i)), origin(format));
+            documents.add(
+                    Document.ofPage(id(i, pages.size()), pages.get(i), false, InputFiles.shown(name), origin(format)));
         }
     }
 

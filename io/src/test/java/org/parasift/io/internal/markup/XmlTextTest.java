@@ -49,12 +49,14 @@ class XmlTextTest {
                         new XmlText.Article("a1", "One\n", Map.of("id", "a1")), new XmlText.Article("", "Two\n"));
     }
 
-    @Test
-    void aRowKeepsItsFieldsOutOfTheText() {
-        String row =
-                "<row lang='en'><index>0</index><title>Talks</title><url>http://a.test/1</url><body>They met.</body></row>";
+    @ParameterizedTest
+    @ValueSource(strings = {"body", "article", "inhalt", "wortlaut"})
+    void aRowKeepsItsFieldsOutOfTheText(String column) {
+        String story = "The envoys of both countries met on Monday to discuss the terms of a lasting ceasefire.";
+        String row = "<row lang='en'><index>0</index><title>Talks</title><url>http://a.test/1</url><" + column + ">"
+                + story + "</" + column + "></row>";
         Map<String, String> fields = Map.of("lang", "en", "index", "0", "title", "Talks", "url", "http://a.test/1");
-        XmlText.Article expected = new XmlText.Article("", "Talks\n\nThey met.\n", fields);
+        XmlText.Article expected = new XmlText.Article("", "Talks\n\n" + story + "\n", fields);
         assertThat(XmlText.of("<data>" + row + "</data>")).containsExactly(expected);
         assertThat(XmlText.of("<data>" + row + row + "</data>")).containsExactly(expected, expected);
     }
