@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
                         + " and exits with 1.",
         footer = """
 
-                About 100 articles support --min-kept 0.9 to 0.95 and --min-precision 0.8. A target of 0.99 takes about \
+                With 100 articles, expect up to --min-kept 0.9 to 0.95 or --min-precision 0.8; --min-kept 0.99 takes about \
                 500. If the data has a site column, sites count instead of articles unless you pass --by article.
 
                 Examples:
