@@ -83,7 +83,9 @@ class LabelVerbsTest {
     @Test
     void aModelWithoutWordsOfSitesCannotBeTaught() throws IOException {
         Path linear = root.resolve("linear.psm");
-        assertThat(Run.in(root, "", "train", Run.SEEDS, "-o", linear).code()).isZero();
+        assertThat(Run.in(root, "", "train", Run.SEEDS, "--trainer", "logistic", "-o", linear)
+                        .code())
+                .isZero();
         Run run = Run.in(root, "", "label", Run.SEEDS, "-o", root.resolve("l.csv"), "-m", linear);
         assertThat(run.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
         assertThat(run.err()).contains("no model of news articles").hasLineCount(1);

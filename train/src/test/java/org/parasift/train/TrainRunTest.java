@@ -38,7 +38,7 @@ class TrainRunTest {
         assertThat(result.split().folds()).isEqualTo(4);
         assertThat(result.evaluation().scored()).isEqualTo(99);
         assertThat(result.evaluation().scores().accuracy()).isGreaterThan(0.75);
-        assertThat(result.warnings()).singleElement().asString().startsWith("99 paragraphs prove nothing");
+        assertThat(result.warnings()).singleElement().asString().startsWith("99 paragraphs are too few");
         assertThat(steps).startsWith("reading", "fold 1 of 4").endsWith("writing", "done");
         JsonNode metrics = new ObjectMapper().readTree(result.metricsFile().toFile());
         assertThat(metrics.get("scored").asInt()).isEqualTo(99);
@@ -92,7 +92,7 @@ class TrainRunTest {
                 csv, columns, false, usual.recipe(), TrainerSpec.parse("liblinear"), 1, usual.output()));
         assertThat(result.evaluation().scores().labels()).containsExactly("sport", "tech", "world");
         assertThat(result.evaluation().scores().accuracy()).isEqualTo(1);
-        assertThat(result.warnings()).singleElement().asString().startsWith("90 texts prove nothing");
+        assertThat(result.warnings()).singleElement().asString().startsWith("90 texts are too few");
         Evaluation again =
                 Evaluation.of(ParagraphClassifier.load(result.modelFile()), CorpusReader.read(csv, columns, false));
         assertThat(again.scores().accuracy()).isEqualTo(1);
@@ -182,7 +182,7 @@ class TrainRunTest {
         assertThat(result.evaluation().scores().accuracy()).isZero();
         assertThat(result.warnings())
                 .anyMatch(warning -> warning.equals(
-                        "fold 1 holds out all rows of a label: its scores are those of a constant answer."));
+                        "fold 1 holds out all rows of a label, so its scores are those of a constant prediction."));
     }
 
     /** Twelve stories, each on twenty sites below a line of the site; the label of a paragraph is that of its copies. */
@@ -232,8 +232,8 @@ class TrainRunTest {
                 "article,paragraph,label,text\na,0,spam,follow us\na,1,on-topic,It rained.\n");
         TrainRun.Result result = TrainRun.run(TrainRun.Settings.of(csv, folder.resolve("m.psm")));
         assertThat(result.warnings())
-                .anyMatch(warning -> warning.startsWith("all 1 articles are one group, so nothing could be held out")
-                        && warning.endsWith("those of a constant answer."));
+                .anyMatch(warning -> warning.startsWith("all 1 articles form one group, so nothing could be held out")
+                        && warning.endsWith("those of a constant prediction."));
     }
 
     @Test

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** Compares and merges two label files. */
 @Command(
         name = "agree",
-        header = "Measure the agreement between two label files.",
+        header = "Measures the agreement between two label files.",
         description = "Reports Cohen's kappa with a 95%% bootstrap interval by article, and lists every paragraph on"
                 + " which the files disagree.",
         footer = """

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 /** Compares two models on the same labelled data. */
 @Command(
         name = "compare",
-        header = "Test which of two models is better.",
+        header = "Tests which of two models is better.",
         description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
                 + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
                 + " the data has a site column, and articles otherwise.",

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 /** Scores a model on labelled data. */
 @Command(
         name = "evaluate",
-        header = "Score a model on labelled data.",
+        header = "Scores a model on labelled data.",
         description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines. Articles"
                 + " that the model was trained on are excluded.",
         footer = """

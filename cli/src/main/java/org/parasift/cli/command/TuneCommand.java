@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** Selects a model's thresholds. */
 @Command(
         name = "tune",
-        header = "Select the drop and review thresholds for a target.",
+        header = "Selects the drop and review thresholds for a target.",
         description =
                 "Finds the lowest drop threshold that meets a target with 95%% confidence, using labelled data that"
                         + " the model was not trained on, and prints recall and precision before and after. If the data does"
