@@ -78,6 +78,10 @@ public final class TribuoRun {
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, predictions);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
+        if (model.isPruned()) {
+            warnings.add("trained on at most the " + TribuoFit.MAX_CART_FEATURES + " most frequent features, because"
+                    + " Tribuo's CART trainer is very slow with more.");
+        }
         if (!model.hasProbabilities()) {
             warnings.add("the model outputs margins or votes, not probabilities; metrics that need probabilities use"
                     + " their softmax.");

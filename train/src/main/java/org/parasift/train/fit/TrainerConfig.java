@@ -135,7 +135,7 @@ public final class TrainerConfig {
      * @throws InputException if the trainer rejects the data or its settings
      */
     public Model<Label> train(Dataset<Label> dataset) {
-        if (prototype.getProvenance().toString().contains("XGBoost")) { // possibly inside an ensemble
+        if (uses("org.tribuo.classification.xgboost.")) {
             XGBoostLibrary.require();
         }
         svm.svm_set_print_string_function(progress -> {}); // LibSVM writes to standard output
@@ -145,6 +145,16 @@ public final class TrainerConfig {
         } catch (RuntimeException e) {
             throw failure(file, "training failed", e, "a classification trainer and settings that suit the data");
         }
+    }
+
+    /** {@return whether the trainer, or a member of its ensemble, is one of Tribuo's CART trainers} */
+    public boolean usesCart() {
+        return uses("org.tribuo.classification.dtree.CART");
+    }
+
+    private boolean uses(String classPrefix) {
+        return prototype.getClass().getName().startsWith(classPrefix)
+                || Provenances.settings(prototype).values().stream().anyMatch(value -> value.startsWith(classPrefix));
     }
 
     /** Returns the trainer for inspection; it is never used for training. */

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.StreamSupport;
 import org.parasift.classify.Link;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
@@ -14,21 +15,44 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.Provenances;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.tribuo.CorpusDataSource;
+import org.tribuo.Dataset;
 import org.tribuo.Model;
 import org.tribuo.MutableDataset;
+import org.tribuo.VariableInfo;
 import org.tribuo.classification.Label;
+import org.tribuo.dataset.MinimumCardinalityDataset;
 
 /** A Tribuo model of any kind, trained on rows of a corpus. */
 public final class TribuoFit {
+    /** The time and memory of Tribuo's CART trainer grow with rows times features, even on sparse data. */
+    public static final int MAX_CART_FEATURES = 1000;
+
     private final Corpus corpus;
     private final FeatureRecipe recipe;
+    private final boolean pruned;
     private final Model<Label> model;
 
     /** Trains a model. */
     public TribuoFit(TrainerConfig config, Corpus corpus, List<Example> rows, FeatureRecipe recipe) {
         this.corpus = corpus;
         this.recipe = recipe;
-        this.model = config.train(new MutableDataset<>(new CorpusDataSource(corpus, rows, recipe)));
+        Dataset<Label> dataset = new MutableDataset<>(new CorpusDataSource(corpus, rows, recipe));
+        this.pruned = config.usesCart() && dataset.getFeatureMap().size() > MAX_CART_FEATURES;
+        this.model = config.train(pruned ? mostFrequent(dataset) : dataset);
+    }
+
+    private static Dataset<Label> mostFrequent(Dataset<Label> dataset) {
+        int[] counts = StreamSupport.stream(dataset.getFeatureMap().spliterator(), false)
+                .mapToInt(VariableInfo::getCount)
+                .sorted()
+                .toArray();
+        int minimum = counts[counts.length - 1 - MAX_CART_FEATURES] + 1;
+        return new MinimumCardinalityDataset<>(dataset, Math.min(minimum, dataset.size()));
+    }
+
+    /** Returns whether rare features were removed before training. */
+    public boolean isPruned() {
+        return pruned;
     }
 
     /** Classifies labelled rows. A label that was absent from the training rows gets probability 0. */
