@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -16,24 +17,24 @@ import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
 
 /**
- * Predictions for rows by models that have not seen them: each fold is held out once, while the others train.
+ * Cross-validates a linear model: each fold is held out once while the others train.
  *
  * @param labels all labels, sorted; they order the probabilities
- * @param mostFeatures if above 0, models are made compact: the weightiest features only
+ * @param mostFeatures if above 0, models are compacted to this many features
  */
 record OutOfFold(
         Split split, List<String> labels, ExtractedRows rows, TrainerSpec trainer, long seed, int mostFeatures) {
-    /** So many folds are worked on side by side, if there are cores: each needs memory for a copy of its features. */
+    /** The number of folds fitted in parallel. Each needs memory for a copy of its features. */
     private static final int AT_ONCE = 2;
 
-    /** The model fitted without a fold, empty if the other folds have one label only, and its predictions for the fold. */
-    private record HeldOut(Optional<Model> model, List<Prediction> predictions) {}
+    /** Holds the model fitted without a fold, which is empty if the other folds have only one label, and its predictions. */
+    record HeldOut(Optional<Model> model, List<Prediction> predictions) {}
 
     /**
-     * Predictions for each fold by a model of the others.
+     * Returns the predictions for each fold.
      *
-     * @param begins is told the number of a fold when work on it begins
-     * @param told of each fold in turn the model, if there was anything to learn, and the predictions
+     * @param begins receives the index of a fold when work on it begins
+     * @param told receives each fold's model and predictions, in order
      */
     List<List<Prediction>> heldOut(IntConsumer begins, BiConsumer<Optional<Model>, List<Prediction>> told) {
         List<List<Prediction>> folds = new ArrayList<>();
@@ -51,7 +52,19 @@ record OutOfFold(
         return folds;
     }
 
-    /** Whether nothing else is worked on beside a fold if it is the last one. */
+    /** Runs all folds, {@value #AT_ONCE} at a time. */
+    static List<HeldOut> inPairs(int folds, IntFunction<HeldOut> fold) {
+        List<HeldOut> all = new ArrayList<>();
+        for (int from = 0; from < folds; from += AT_ONCE) {
+            all.addAll(IntStream.range(from, Math.min(from + AT_ONCE, folds))
+                    .parallel()
+                    .mapToObj(fold)
+                    .toList());
+        }
+        return all;
+    }
+
+    /** Returns whether the last fold runs without another one in parallel. */
     static boolean isAlone(int last) {
         return last % AT_ONCE == 0;
     }
@@ -75,12 +88,12 @@ record OutOfFold(
                 Optional.of(fitted), Evaluation.predictions(ParagraphClassifier.of(fitted), labels, split.test(fold)));
     }
 
-    /** Whether the other folds have one label only, or none. */
+    /** Returns whether the other folds have fewer than two labels. */
     boolean hasOneLabel(int fold) {
         return split.train(fold).stream().map(Example::label).distinct().count() < 2;
     }
 
-    /** A model in the size that is wanted. */
+    /** Compacts a model if that was requested. */
     Model sized(Model model) {
         return mostFeatures > 0 ? model.compact(mostFeatures) : model;
     }

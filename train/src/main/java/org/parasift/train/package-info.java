@@ -1,9 +1,9 @@
 /**
- * Trains models from labelled data. Start with {@link org.parasift.train.TrainRun}, which does the whole job: it reads and
- * splits the data ({@code train.corpus}), scores each row by a model that has not seen it ({@code OutOfFold},
- * {@code train.eval}), fits the model on all rows ({@code train.fit}) and writes it with a {@code TrainingManifest}.
- * {@link org.parasift.train.Choice} finds the best of several settings, {@code CalibrationChoice} the best way to correct
- * probabilities.
+ * Trains models from labelled data. {@link org.parasift.train.TrainRun} trains a linear model from scratch: it reads and splits
+ * the data ({@code train.corpus}), cross-validates ({@code OutOfFold}, {@code train.eval}), fits on all rows
+ * ({@code train.fit}) and writes the model with its manifest. {@link org.parasift.train.FineTuneRun} compares that model with a
+ * fine-tuned one ({@code train.finetune}). {@link org.parasift.train.Choice} selects among trainers and recipes, and
+ * {@code CalibrationChoice} among calibration methods.
  */
 @NullMarked
 package org.parasift.train;

@@ -18,6 +18,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.news.RawArticle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,12 +28,13 @@ import picocli.CommandLine.Parameters;
 /** Adapts the built-in model to a new site. */
 @Command(
         name = "adapt",
-        description = "Takes the built-in model to a new site: it learns the site's words, from a few labelled"
-                + " articles and from articles without labels.",
+        header = "Adapts a model to one site.",
+        description =
+                "Fine-tunes the model on labelled articles and remembers the lines that recur in unlabelled ones.",
         footer = """
 
-                A handful of labelled articles is what helps; articles without labels alone change little. With labels the
-                model before and after is compared on articles held out, and one that came out worse is not written.
+                Labelled articles help most; unlabelled articles alone change little. With labels, the model is \
+                cross-validated before and after, and a model that scores worse is not written.
 
                 Examples:
                   parasift adapt --unlabelled crawl/ labelled.csv -o site.psm
@@ -43,15 +45,14 @@ final class AdaptCommand extends Verb {
     @Parameters(
             arity = "0..1",
             paramLabel = "LABELS.csv",
-            description = "Labelled articles of the site: columns article, paragraph, label, text.")
+            description = "Labelled articles from the site, with the columns article, paragraph, label and text.")
     private @Nullable Path labels;
 
     @Option(
             names = "--unlabelled",
             required = true,
             paramLabel = "DIR",
-            description =
-                    "A folder or file of articles of the site, of any format that classify reads. May be repeated.")
+            description = "Unlabelled articles from the site: a file or folder in any input format. Repeatable.")
     private List<String> unlabelled = new ArrayList<>();
 
     @Mixin
@@ -62,13 +63,13 @@ final class AdaptCommand extends Verb {
             required = true,
             converter = OptionValues.ModelPath.class,
             paramLabel = "OUT.psm",
-            description = "The adapted model; - for standard output, the text goes to standard error then.")
+            description = "Model file, or - for standard output.")
     private @Nullable Path output;
 
-    @Option(names = "--anyway", description = "Write the model although it came out worse.")
+    @Option(names = "--anyway", description = "Write the model even if it scores worse.")
     private boolean anyway;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of every random choice (default: 1).")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
     @Mixin
@@ -98,12 +99,12 @@ final class AdaptCommand extends Verb {
         Optional<PairedComparison> comparison = site.heldOut(labelled, seed).map(SiteAdapter.HeldOut::comparison);
         comparison.ifPresentOrElse(
                 found -> text.append("\nheld out  by article, before and after")
-                        .append(known.isEmpty() ? "" : ", but for " + Figures.trainedOn(known))
+                        .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
                         .append("\n\n")
                         .append(ComparisonText.of(found, "before", "after")),
-                () -> text.append("warning   whether it is better nobody knows: that takes ")
+                () -> text.append("warning   the model was not evaluated: that requires at least ")
                         .append(Adaptation.LEAST_HELD_OUT)
-                        .append(" labelled articles or more that the model does not know, and that are no copies\n"));
+                        .append(" distinct labelled articles that did not train the original model\n"));
         boolean worse = comparison.isPresent() && comparison.get().f1().value() < 0;
         boolean toOut = OutputOptions.isDash(to);
         if (worse && !anyway) {
@@ -124,11 +125,11 @@ final class AdaptCommand extends Verb {
 
     private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {
         return "model     " + model.shown() + "\n"
-                + "learned   of " + Figures.count(labelled.counted().size(), "labelled paragraph") + " of "
-                + Figures.count(labelled.articles().size(), "article") + "; of "
-                + Figures.count(articles.size(), "article") + " without labels: "
-                + Figures.count(adapted.sure(), "paragraph") + " of " + Figures.grouped(adapted.paragraphs())
-                + " that the model is sure of, " + Figures.count(adapted.recurring(), "recurring line") + "\n"
+                + "learned   " + Figures.count(labelled.counted().size(), "labelled paragraph") + " of "
+                + Figures.count(labelled.articles().size(), "article") + "; "
+                + Figures.count(adapted.recurring(), "recurring line") + " in "
+                + Figures.count(articles.size(), "unlabelled article") + "\n"
+                + "topic     " + adapted.model().manifest().get(FineTuner.TOPIC) + "\n"
                 + "changed   the decision on " + Figures.count(adapted.changed(), "paragraph") + " of "
                 + Figures.grouped(adapted.paragraphs()) + "\n";
     }

@@ -15,11 +15,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Prints what is in a model file. */
+/** Describes a model file. */
 @Command(
         name = "inspect",
-        description = "Prints what is in a model file: labels, thresholds, recipe, where it comes from, and its"
-                + " strongest features.",
+        header = "Describes a model file.",
+        description = "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features.",
         footer = """
 
                 Examples:
@@ -30,14 +30,14 @@ final class InspectCommand extends Verb {
     @Parameters(
             arity = "0..1",
             paramLabel = "MODEL",
-            description = "The model; - for standard input (default: built-in).")
+            description = "Model file, or - for standard input (default: built-in).")
     private @Nullable Path file;
 
     @Option(
             names = "--features",
             converter = OptionValues.Count.class,
             paramLabel = "N",
-            description = "How many features (default: 10).")
+            description = "Number of features to list (default: 10).")
     private int features = 10;
 
     @Override
@@ -53,9 +53,12 @@ final class InspectCommand extends Verb {
                 + "\nlabels       " + String.join(", ", model.labels())
                 + "\nfeatures     " + size
                 + "\nlink         " + model.link() + "\n");
+        model.fineTuning()
+                .ifPresent(tuning -> text.append("fine-tuning  " + Figures.count(model.size(), "feature") + ", scale "
+                        + Figures.score(tuning.scale()) + ", bias " + Figures.signed(tuning.bias()) + "\n"));
         model.smoothing()
                 .ifPresent(how -> text.append("runs         score " + how.output()
-                        + " of up to four paragraphs in a row, a step of " + Figures.score(how.step())
+                        + " is smoothed over up to four paragraphs, with a bonus of " + Figures.score(how.step())
                         + " for each further one\n"));
         text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
                 + (model.labels().contains(spam)
@@ -85,7 +88,7 @@ final class InspectCommand extends Verb {
         }
         if (calibration instanceof Calibration.PerLabel perLabel) {
             boolean platt = perLabel.curves().get(0) instanceof Calibration.Platt;
-            return (platt ? "Platt" : "isotonic") + ", a curve for each label, then shares of their sum";
+            return (platt ? "Platt" : "isotonic") + ", one curve per label, normalized";
         }
         return calibration instanceof Calibration.Isotonic isotonic
                 ? "isotonic, " + Figures.count(isotonic.from().size(), "point")
@@ -95,7 +98,9 @@ final class InspectCommand extends Verb {
     private void strongest(StringBuilder text, Model model) {
         if (model.trees().isPresent()) {
             columns(text, model.trees().get());
-            return;
+            if (model.fineTuning().isEmpty()) {
+                return;
+            }
         }
         Map<Long, Integer> rowOf = new TreeMap<>();
         for (int row = 0; row < model.size(); row++) {
@@ -121,7 +126,7 @@ final class InspectCommand extends Verb {
     }
 
     private void columns(StringBuilder text, Trees trees) {
-        text.append("\nasked most often in " + Figures.count(trees.size(), "tree") + "\n");
+        text.append("\nmost frequent splits in " + Figures.count(trees.size(), "tree") + "\n");
         trees.asked().entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue()
                         .reversed()

@@ -3,7 +3,7 @@ package org.parasift.cli.command;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URL;
-import java.nio.file.FileSystem;
+import java.nio.file.FileSystemAlreadyExistsException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,17 +11,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
+import org.parasift.text.Article;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
+import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
-import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.Findings;
@@ -32,22 +39,31 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Trains a model and scores it on held-out folds. */
+/** Trains a model and scores it by cross-validation. */
 @Command(
         name = "train",
-        description = "Trains a model on labelled data, scores it on held-out parts, and writes it.",
+        header = "Trains a model on labelled data.",
+        description = "For articles labelled on-topic and spam, cross-validates the fine-tuned built-in model against a"
+                + " model trained from scratch and writes the better one. Other data is trained from scratch.",
         footer = """
 
                 Examples:
                   parasift train
                   parasift train articles.csv -o articles.psm --report articles.html
-                  parasift train articles.csv --held-out site -o articles.psm
+                  parasift train articles.csv --from-scratch --held-out site -o small.psm
                   parasift train topics.csv --label-column topic --trainer 'liblinear(cost=0.5)' -o topics.psm
                   parasift train articles.csv --trainer 'liblinear(loss=logistic|svm,cost=0.3|1|3)' --trainer logistic
                   parasift train topics.csv --label-column topic --compact -o small.psm
                   parasift train --preset news articles.csv --unlabelled crawl/ -o mine.psm
                   parasift train --shipped DIR -o news.psm""")
 final class TrainCommand extends Verb {
+    /** Options that do not apply to fine-tuning. */
+    private static final List<String> SCRATCH_OPTIONS =
+            List.of("--trainer", "--trainer-config", "--recipe", "--compact", "--preset", "--shipped");
+
+    /** Options that apply only to fine-tuning. */
+    private static final List<String> BASE_OPTIONS = List.of("--model", "--any-subject", "--subject-threshold");
+
     @Parameters(arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA + " Default: the seeds.")
     private @Nullable Path data;
 
@@ -55,80 +71,83 @@ final class TrainCommand extends Verb {
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "MODEL.psm",
-            description = "The model; beside NAME.psm go NAME.manifest.json and NAME.metrics.json, but not with"
-                    + " --preset and --shipped (default: model/parasift.psm with manifest.json and metrics.json); -"
-                    + " for standard output, the scores go to standard error then.")
+            description = "Model file, or - for standard output (default: model/parasift.psm). The manifest and metrics"
+                    + " are written next to it as JSON, except with --preset and --shipped.")
     private @Nullable Path output;
 
     @Mixin
-    private final CandidateOptions candidates = new CandidateOptions();
+    private final ModelOption base = new ModelOption();
 
-    @Option(names = "--seed", paramLabel = "N", description = "Of every random choice (default: 1).")
-    private long seed = 1;
+    @Option(names = "--from-scratch", description = "Train a small linear model instead of fine-tuning the -m model.")
+    private boolean fromScratch;
 
     @Option(
             names = "--held-out",
             paramLabel = "WHAT",
-            description = "What the scores are of: article, for sites that the model knows, or site, for sites that it"
-                    + " has never seen, which wants a column site (default: article).")
+            description = "What the cross-validation folds hold out: article or site (default: article).")
     private HeldOutGroup heldOut = HeldOutGroup.ARTICLE;
-
-    @Option(
-            names = "--compact",
-            arity = "0..1",
-            paramLabel = "N",
-            fallbackValue = "180000",
-            description = "Keep the N weightiest features (default N: 180000), with weights of 8 bits.")
-    private int compact;
-
-    @Option(
-            names = "--calibration",
-            paramLabel = "HOW",
-            description = "How probabilities are corrected: none, platt, isotonic, or auto, the best of them on"
-                    + " held-out folds (default: auto).")
-    private CalibrationMethod calibration = CalibrationMethod.AUTO;
-
-    @Option(
-            names = "--preset",
-            paramLabel = "news",
-            description = "The recipe of the built-in model on your own labelled articles (labels on-topic and spam);"
-                    + " wants --unlabelled, and takes many minutes.")
-    private @Nullable Preset preset;
-
-    @Option(
-            names = "--unlabelled",
-            paramLabel = "DIR",
-            description = "For --preset: a folder or file of articles without labels, of any format that classify"
-                    + " reads; sub-folders named as sites. May be repeated.")
-    private List<String> unlabelled = new ArrayList<>();
-
-    @Option(
-            names = "--shipped",
-            paramLabel = "DIR",
-            description =
-                    "Make the built-in model once more from the folder with its data (default of -o: model/news.psm).")
-    private @Nullable Path shipped;
 
     @Mixin
     private final ReportOption report = new ReportOption();
 
     @Option(
             names = "--no-learning-curve",
-            description = "Leave the learning curve out of the page; it takes about as long as the training.")
+            description = "Omit the report's learning curve, which takes about as long as the training.")
     private boolean noLearningCurve;
+
+    @Mixin
+    private final CandidateOptions candidates = new CandidateOptions();
+
+    @Option(
+            names = "--compact",
+            arity = "0..1",
+            paramLabel = "N",
+            fallbackValue = "180000",
+            description = "Train from scratch and keep the N highest-weighted features, in 8 bits (default N: 180000).")
+    private int compact;
+
+    @Option(
+            names = "--calibration",
+            paramLabel = "HOW",
+            description = "Probability calibration: none, platt, isotonic, or auto to select by cross-validation"
+                    + " (default: auto). Any value but auto implies --from-scratch.")
+    private CalibrationMethod calibration = CalibrationMethod.AUTO;
+
+    @Option(
+            names = "--preset",
+            paramLabel = "news",
+            description = "Train boosted trees like the built-in model's on your own articles. Requires --unlabelled"
+                    + " and takes several minutes.")
+    private @Nullable Preset preset;
+
+    @Option(
+            names = "--unlabelled",
+            paramLabel = "DIR",
+            description =
+                    "Unlabelled articles for --preset: a file, or a folder with one subfolder per site. Repeatable.")
+    private List<String> unlabelled = new ArrayList<>();
+
+    @Option(
+            names = "--shipped",
+            paramLabel = "DIR",
+            description = "Rebuild the built-in model from its data folder (default output: model/news.psm).")
+    private @Nullable Path shipped;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
 
     @Mixin
     private final DataOptions columns = new DataOptions();
 
-    /** What is held out as a whole, with all that shares sentences with it. */
+    /** The unit that is held out, together with its near-duplicates. */
     enum HeldOutGroup {
         ARTICLE,
         SITE
     }
 
-    /** Whole recipes. */
+    /** Complete training recipes. */
     enum Preset {
-        /** That of the built-in model. */
+        /** The recipe of the built-in model. */
         NEWS
     }
 
@@ -136,21 +155,28 @@ final class TrainCommand extends Verb {
     int run() throws IOException {
         Path from = data == null ? seeds() : data;
         boolean modelOut = OutputOptions.isDash(output);
-        check(!modelOut || !report.instead(), "-o - and --report - exclude each other");
-        check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is no file");
+        check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
+        check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
+        Optional<String> tuning = given(BASE_OPTIONS);
+        check(
+                tuning.isEmpty() || scratchOption().isEmpty(),
+                tuning.orElse("") + " applies to fine-tuning and cannot be combined with "
+                        + scratchOption().orElse(""));
         if (shipped != null || preset != null) {
-            check(shipped == null || (preset == null && data == null), "--shipped takes neither --preset nor DATA");
-            check(!report.isWanted(), "--report is for models of other recipes");
+            check(
+                    shipped == null || (preset == null && data == null),
+                    "--shipped cannot be combined with --preset or DATA");
+            check(!report.isWanted(), "--report cannot be combined with --preset or --shipped");
             Path news = TrainingText.near(console.root().resolve("model").resolve("news.psm"));
             NewsTraining training = new NewsTraining(console, seed, output == null ? news : output);
             if (shipped != null) {
                 return training.shipped(shipped);
             }
-            check(data != null && !unlabelled.isEmpty(), "--preset news wants DATA and --unlabelled DIR");
+            check(data != null && !unlabelled.isEmpty(), "--preset news requires DATA and --unlabelled DIR");
             XGBoostLibrary.require();
             return training.preset(columns.read(console, data), unlabelled);
         }
-        check(unlabelled.isEmpty(), "--unlabelled goes with --preset news");
+        check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
         if (!modelOut) {
             Path usual = TrainingText.near(console.root().resolve("model").resolve("parasift.psm"));
             train(from, output == null ? usual : output);
@@ -168,7 +194,7 @@ final class TrainCommand extends Verb {
         return ExitCode.DONE;
     }
 
-    /** The articles for a first try: where the launcher says, else in the project's folder, else in the program's own jar. */
+    /** Locates the seeds: in the folder that the launcher names, in the checkout, or in the program's jar. */
     private Path seeds() throws IOException {
         String named = System.getProperty("parasift.seeds", "");
         Path folder = named.isEmpty() ? console.root().resolve("seeds") : Path.of(named);
@@ -176,9 +202,12 @@ final class TrainCommand extends Verb {
         if (Files.exists(folder) || packed == null || !packed.getProtocol().equals("jar")) {
             return TrainingText.near(folder);
         }
-        // Open until the program ends.
-        FileSystem jar = FileSystems.newFileSystem(URI.create(packed.toString()), Map.of());
-        return jar.getPath("seeds");
+        URI jar = URI.create(packed.toString());
+        try {
+            return FileSystems.newFileSystem(jar, Map.of()).getPath("seeds"); // stays open until the program ends
+        } catch (FileSystemAlreadyExistsException e) {
+            return FileSystems.getFileSystem(jar).getPath("seeds");
+        }
     }
 
     private Model train(Path from, Path to) throws IOException {
@@ -195,30 +224,92 @@ final class TrainCommand extends Verb {
                 calibration,
                 to);
         Findings findings = new Findings();
-        TrainRun.Result result;
-        Optional<Choice> choice;
+        boolean modelOut = OutputOptions.isDash(output);
+        Trained trained;
         try (Watch watch = new Watch(findings)) {
             watch.step("reading", 0, 1);
-            Corpus corpus = columns.read(console, from);
-            choice = tried.size() > 1
-                    ? Optional.of(Choice.of(corpus, settings, tried, (what, done, of) -> watch.step(what, done, of)))
-                    : Optional.empty();
-            TrainRun.Settings best =
-                    choice.map(found -> settings.with(found.best())).orElse(settings);
-            result = TrainRun.run(corpus, best, choice, watch);
+            Corpus corpus = columns.read(console, from).trainable();
+            boolean fineTune = scratchOption().isEmpty() && FineTuneRun.supports(corpus);
+            if (!fineTune && given(BASE_OPTIONS).isPresent()) {
+                throw new InputException(
+                        corpus.file(),
+                        0,
+                        (corpus.plain() ? "single texts" : "articles") + " labelled "
+                                + String.join(", ", corpus.labels()),
+                        "articles labelled on-topic and spam, which "
+                                + given(BASE_OPTIONS).get() + " requires");
+            }
+            trained = fineTune ? fineTune(corpus, settings, watch) : fromScratch(corpus, settings, tried, watch);
         }
-        boolean modelOut = OutputOptions.isDash(output);
-        console.describe(TrainingText.of(result, choice, from, !modelOut), modelOut || report.instead());
+        console.describe(trained.text(), modelOut || report.instead());
         if (report.isWanted()) {
-            findings.add(Optional.empty(), result.predictions()); // calibrated, in the place of those of the folds
-            TrainerSpec trainer = choice.map(Choice::best).orElse(tried.get(0)).trainer();
-            report.write(console, page(result, findings, trainer));
+            findings.add(Optional.empty(), trained.result().predictions()); // calibrated, replacing those of the folds
+            report.write(console, page(trained, findings));
         }
         console.out().flush();
-        return result.model();
+        return trained.result().model();
     }
 
-    /** Tells a person how far it is, and collects what the page will show, if one is wanted. */
+    /** Holds a finished run, its summary, and a way to repeat its fit on fewer rows. */
+    private record Trained(TrainRun.Result result, String text, LearningCurve.Learner learner) {}
+
+    private Optional<String> scratchOption() {
+        if (fromScratch) {
+            return Optional.of("--from-scratch");
+        }
+        return calibration == CalibrationMethod.AUTO ? given(SCRATCH_OPTIONS) : Optional.of("--calibration");
+    }
+
+    private Optional<String> given(List<String> options) {
+        return options.stream()
+                .filter(spec.commandLine().getParseResult()::hasMatchedOption)
+                .findFirst();
+    }
+
+    private Trained fineTune(Corpus corpus, TrainRun.Settings settings, Watch watch) throws IOException {
+        Model model = base.readNews(console);
+        String name = base.isBuiltIn()
+                ? base.shown()
+                : String.valueOf(Path.of(base.shown()).getFileName());
+        FineTuneRun.Result run =
+                FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, seedArticles(corpus)), watch);
+        FineTuner tuner = new FineTuner(model, seed);
+        return new Trained(
+                run.training(),
+                TrainingText.of(run, settings.data(), !OutputOptions.isDash(output)),
+                run.selection().fineTuned() ? tuner::fit : learner(run.training(), settings));
+    }
+
+    /** Returns the seeds, which were in view while the built-in model was developed. */
+    private List<Article> seedArticles(Corpus corpus) throws IOException {
+        if (data == null) {
+            return corpus.articles();
+        }
+        Path folder = seeds();
+        try {
+            return CorpusReader.read(folder, CsvColumns.USUAL, false).articles();
+        } catch (IOException | InputException e) {
+            return List.of(); // the seeds only add a warning, and training on other data must work without them
+        }
+    }
+
+    private Trained fromScratch(Corpus corpus, TrainRun.Settings settings, List<Choice.Candidate> tried, Watch watch)
+            throws IOException {
+        Optional<Choice> choice =
+                tried.size() > 1 ? Optional.of(Choice.of(corpus, settings, tried, watch::step)) : Optional.empty();
+        TrainRun.Settings best =
+                choice.map(found -> settings.with(found.best())).orElse(settings);
+        TrainRun.Result result = TrainRun.run(corpus, best, choice, watch);
+        String text = TrainingText.of(
+                result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), !OutputOptions.isDash(output));
+        return new Trained(result, text, learner(result, best));
+    }
+
+    private LearningCurve.Learner learner(TrainRun.Result result, TrainRun.Settings settings) {
+        return rows -> Fitter.fit(rows, result.model().recipe(), settings.trainer(), seed);
+    }
+
+    /** Shows progress, and collects the findings for a report if one was requested. */
     private final class Watch implements TrainRun.Progress, AutoCloseable {
         private final Findings findings;
         private final ProgressBar progress = new ProgressBar(console, false);
@@ -247,17 +338,22 @@ final class TrainCommand extends Verb {
         }
     }
 
-    private Report page(TrainRun.Result result, Findings findings, TrainerSpec trainer) {
-        LearningCurve.Learner learner = rows -> Fitter.fit(rows, result.model().recipe(), trainer, seed);
-        if (!noLearningCurve) {
+    private Report page(Trained trained, Findings findings) {
+        TrainRun.Result result = trained.result();
+        boolean heldOutScores = !result.evaluation().onTrainingData();
+        Optional<LearningCurve> curve = Optional.empty();
+        if (!noLearningCurve && heldOutScores) {
             console.say("learning curve");
+            Set<String> known = Set.copyOf(result.evaluation().leaked());
+            Corpus unseen = result.corpus().without(known);
+            Split split = known.isEmpty()
+                    ? result.split()
+                    : heldOut == HeldOutGroup.SITE ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
+            curve = Optional.of(LearningCurve.of(unseen, split, trained.learner(), seed));
         }
-        Optional<LearningCurve> curve = noLearningCurve
-                ? Optional.empty()
-                : Optional.of(LearningCurve.of(result.corpus(), result.split(), result.predictions(), learner, seed));
         return new Report(
                 result.corpus(),
-                Optional.of(result.split()),
+                heldOutScores ? Optional.of(result.split()) : Optional.empty(),
                 result.evaluation(),
                 result.predictions(),
                 result.model(),

@@ -22,25 +22,22 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
 
-/**
- * Adapts the model to the labels in the background, again and again while they grow. Of several calls that come while it is at
- * work only the last one counts. Thread-safe.
- */
+/** Adapts the model in the background as labels arrive. Of the requests made while it is busy, only the last is run. Thread-safe. */
 final class SiteTraining implements AutoCloseable {
     private static final long SEED = 1;
 
-    /** Articles without labels teach little; with more of them every lesson takes longer. */
+    /** Limits the articles searched for recurring lines. */
     private static final int MOST_UNLABELLED = 200;
 
     /**
-     * What the labels have taught.
+     * Holds the result of one adaptation.
      *
-     * @param labelled articles it was taught by
-     * @param classifier the adapted one; the model as it was, if there are no labels yet
-     * @param heldOut what is known of both on articles held out
-     * @param after scores of the adapted model on them
-     * @param order the articles without labels, the most instructive first
-     * @param latest what the last labels have changed
+     * @param labelled the number of labelled articles
+     * @param classifier the adapted model, or the original one if there are no labels yet
+     * @param heldOut the comparison of both on held-out articles
+     * @param after the adapted model's scores on those articles
+     * @param order the unlabelled articles, most informative first
+     * @param latest the effect of the latest labels
      */
     record Lesson(
             int labelled,
@@ -57,7 +54,7 @@ final class SiteTraining implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
-    /** Of the worker alone. */
+    /** Used only by the worker thread. */
     private @Nullable SiteAdapter adapter;
 
     private final Lesson untaught;
@@ -66,7 +63,7 @@ final class SiteTraining implements AutoCloseable {
     private volatile Lesson lesson;
     private volatile String failure = "";
 
-    /** With the model as it is; the first lesson is taken at once, by the calling thread. */
+    /** Starts with the original model, and orders the articles on the calling thread. */
     SiteTraining(ParagraphClassifier before, List<Article> articles, Set<Integer> labelled) {
         this.before = before;
         this.articles = List.copyOf(articles);
@@ -75,12 +72,12 @@ final class SiteTraining implements AutoCloseable {
         this.lesson = untaught;
     }
 
-    /** Of all articles. */
+    /** Returns the number of paragraphs in all articles. */
     int paragraphs() {
         return articles.stream().mapToInt(one -> one.paragraphs().size()).sum();
     }
 
-    /** What is known by now. */
+    /** Returns the latest result. */
     Lesson lesson() {
         return lesson;
     }
@@ -90,12 +87,12 @@ final class SiteTraining implements AutoCloseable {
         return !last.isDone();
     }
 
-    /** Why the last attempt failed; empty if it did not. */
+    /** Returns why the last attempt failed, or an empty string. */
     String failure() {
         return failure;
     }
 
-    /** Learns labels as soon as there is time. */
+    /** Schedules an adaptation to these labels. */
     synchronized void teach(Corpus labelled) {
         next.set(labelled);
         last = worker.submit(this::learnNext);
@@ -144,7 +141,7 @@ final class SiteTraining implements AutoCloseable {
                 LatestEffect.of(site, after, articles, labelled, SEED));
     }
 
-    /** As many as are learned from without labels, spread over all. */
+    /** Returns an even sample of the articles. */
     private List<Article> some() {
         int size = Math.min(MOST_UNLABELLED, articles.size());
         return IntStream.range(0, size)
@@ -152,7 +149,7 @@ final class SiteTraining implements AutoCloseable {
                 .toList();
     }
 
-    /** What the adapted model drops and the one before did not, and the other way round. */
+    /** Returns the paragraphs that only one of the two models drops. */
     List<DecisionChange> changes() {
         return DecisionChange.between(before, lesson.classifier, articles).stream()
                 .filter(DecisionChange::isAboutDropping)

@@ -3,38 +3,108 @@ package org.parasift.cli.output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import org.parasift.train.Choice;
+import org.parasift.train.FineTuneRun;
+import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.finetune.FineTuner;
 
-/** Says what was trained on, how good the model is, and where it was written. */
+/** Formats the summary of a training run. */
 public final class TrainingText {
     private TrainingText() {}
 
-    /** Data, folds, how trainer and recipe were chosen if there were several, scores, and the files written. */
+    /** Describes a run from scratch: data, folds, compared settings, scores and files. */
     public static String of(TrainRun.Result result, Optional<Choice> choice, Path from, boolean toFile)
             throws IOException {
+        return of(result, choice, Optional.empty(), from, toFile);
+    }
+
+    /** Describes a run from scratch, with its scores on unseen sites if there are any. */
+    public static String of(
+            TrainRun.Result result, Optional<Choice> choice, Optional<Scores> unseenSites, Path from, boolean toFile)
+            throws IOException {
+        return data(result, from)
+                + choice.map(TrainingText::table).orElse("")
+                + ScoreTable.of(result.evaluation()) + "\n"
+                + unseenSites.map(TrainingText::unseenSites).orElse("")
+                + written(result, toFile);
+    }
+
+    /** Describes a run that compared a fine-tuned model with one from scratch. */
+    public static String of(FineTuneRun.Result run, Path from, boolean toFile) throws IOException {
+        TrainRun.Result result = run.training();
+        String topic = result.model().manifest().get(FineTuner.TOPIC);
+        return data(result, from)
+                + table(run.selection())
+                + (topic == null ? "" : "topic     " + topic + "\n") + "\n"
+                + (result.evaluation().onTrainingData() ? "" : ScoreTable.of(result.evaluation()) + "\n")
+                + written(result, toFile);
+    }
+
+    private static String data(TrainRun.Result result, Path from) {
         Corpus corpus = result.corpus();
         int counted = corpus.counted().size();
         int left = corpus.examples().size() - counted;
         String groups =
                 switch (result.split().name()) {
-                    case "text" -> " of near-equal texts, ";
+                    case "text" -> " of near-duplicate texts, ";
                     case "site" -> " of sites, ";
                     default -> " of articles that share sentences, ";
                 };
-        StringBuilder text = new StringBuilder("data      " + from + ": "
+        return "data      " + from + ": "
                 + (corpus.plain() ? "" : Figures.count(corpus.articles().size(), "article") + ", ")
                 + Figures.count(counted, corpus.plain() ? "text" : "paragraph")
-                + (left > 0 ? " and " + left + " left out as not sure" : "")
+                + (left > 0 ? " and " + left + " skipped as unsure" : "")
                 + "; labels " + String.join(", ", corpus.labels()) + "\n"
                 + "held out  by " + result.split().name() + ": "
                 + Figures.count(result.split().groups(), "group") + groups
-                + Figures.count(result.split().folds(), "fold") + "\n\n"
-                + choice.map(TrainingText::table).orElse("")
-                + ScoreTable.of(result.evaluation()) + "\n");
+                + Figures.count(result.split().folds(), "fold") + "\n\n";
+    }
+
+    private static String unseenSites(Scores scores) {
+        return "unseen sites: accuracy " + Figures.score(scores.accuracy()) + ", macro F1 "
+                + Figures.score(scores.macroF1())
+                + (scores.labels().contains("spam")
+                        ? ", spam F1 " + Figures.score(scores.label("spam").f1())
+                        : "")
+                + "\n\n";
+    }
+
+    private static String table(ModelSelection selection) {
+        boolean sites = selection.candidates().stream()
+                .anyMatch(one -> one.unseenSites().isPresent());
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("model", "spam F1", "on-topic recall", "unseen sites: spam F1", "on-topic recall"));
+        String chosen = "";
+        for (ModelSelection.Candidate one : selection.candidates()) {
+            chosen = one.chosen() ? one.name() : chosen;
+            rows.add(List.of(
+                    one.name(),
+                    cell(one.heldOut(), Decisions::f1),
+                    cell(one.heldOut(), Decisions::kept),
+                    cell(one.unseenSites(), Decisions::f1),
+                    cell(one.unseenSites(), Decisions::kept)));
+        }
+        StringBuilder text = new StringBuilder();
+        ScoreTable.table(
+                text, rows.stream().map(row -> sites ? row : row.subList(0, 3)).toList());
+        return text + "\nchosen    " + chosen + ": " + selection.reason() + "\n";
+    }
+
+    private static String cell(Optional<Decisions> counts, ToDoubleFunction<Decisions> metric) {
+        return counts.map(known -> Figures.score(metric.applyAsDouble(known))).orElse("-");
+    }
+
+    private static String written(TrainRun.Result result, boolean toFile) throws IOException {
+        StringBuilder text = new StringBuilder();
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("
                 + Figures.count(result.model().size(), "feature") + ", " + Files.size(result.modelFile())
@@ -47,7 +117,7 @@ public final class TrainingText {
         return text.toString();
     }
 
-    /** What was tried, the chosen one marked. */
+    /** Lists the compared settings and marks the chosen ones. */
     private static String table(Choice choice) {
         StringBuilder text = new StringBuilder("tried     accuracy  macro F1\n");
         for (Choice.Tried one : choice.tried()) {
@@ -63,7 +133,7 @@ public final class TrainingText {
         return text.append('\n').toString();
     }
 
-    /** A path as a person in this folder would write it. */
+    /** Makes a path relative if it is inside the working directory. */
     public static Path near(Path path) {
         Path here = Path.of("").toAbsolutePath();
         return path.startsWith(here) ? here.relativize(path) : path;

@@ -6,40 +6,54 @@ import org.parasift.classify.Model;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.finetune.FineTuner;
 
 /**
- * A model of trees adapted to a new site. Trees and calibration stay; the linear score of words that they read is trained
- * further: on the user's labels, and with little weight on paragraphs that the model is sure of and on short lines that
- * recur in many articles. Lines that recur are remembered, too, and speak against themselves ({@link StoryLines}). {@link
- * SiteAdapter} does the work.
+ * Holds a model adapted to a site: it is {@linkplain FineTuner fine-tuned} on the labelled articles, and remembers the
+ * {@linkplain StoryLines lines that recur} in the unlabelled ones. Use {@link SiteAdapter} to adapt repeatedly.
  *
- * @param model the adapted one
- * @param paragraphs of all articles without labels
- * @param sure those that the model is sure of
- * @param recurring those it is not sure of, but the line recurs in other articles
- * @param changed those on which the adapted model decides otherwise
+ * @param model the adapted model
+ * @param paragraphs the number of unlabelled paragraphs
+ * @param sure how many of them the original model classifies with a probability above 0.95
+ * @param recurring how many of them are lines that recur on the site
+ * @param changed how many of them get a different decision from the adapted model
  */
 public record Adaptation(Model model, int paragraphs, int sure, int recurring, int changed) {
-    /** Fewer articles say nothing of the next. */
+    /** The minimum number of articles for a held-out comparison. */
     public static final int LEAST_HELD_OUT = SiteAdapter.LEAST_HELD_OUT;
 
-    /** Whether a model can be adapted: it has a score of words for spam. */
+    /**
+     * Checks whether a model can be adapted.
+     *
+     * @param model the model
+     * @return true for the built-in model, models of the news preset, and models fine-tuned from either
+     */
     public static boolean isPossible(Model model) {
-        return SiteAdapter.isPossible(model);
+        return FineTuner.supports(model);
     }
 
     /**
      * Adapts a model.
      *
-     * @param articles of the new site, without labels
-     * @param labelled articles of it with the model's labels; may be empty
+     * @param model the model to adapt
+     * @param articles unlabelled articles from the site
+     * @param labelled articles with the model's labels; may be empty
+     * @param seed the random seed
+     * @return the adaptation
      * @throws IllegalArgumentException if the model cannot be adapted
      */
     public static Adaptation of(Model model, List<Article> articles, Corpus labelled, long seed) {
         return of(new SiteAdapter(model, articles), labelled, seed);
     }
 
-    /** The same with what the articles have taught already. */
+    /**
+     * Adapts a model with a prepared adapter.
+     *
+     * @param site the adapter
+     * @param labelled articles with the model's labels; may be empty
+     * @param seed the random seed
+     * @return the adaptation
+     */
     public static Adaptation of(SiteAdapter site, Corpus labelled, long seed) {
         Model adapted = site.adapted(labelled, seed);
         SiteAdapter.Unlabelled found = site.found();
@@ -47,10 +61,13 @@ public record Adaptation(Model model, int paragraphs, int sure, int recurring, i
     }
 
     /**
-     * The model before against the model after, on labelled articles that neither was trained on, see {@link
-     * SiteAdapter#heldOut}.
+     * Compares the model before and after adaptation; see {@link SiteAdapter#heldOut}.
      *
-     * @return empty if there are fewer than {@value #LEAST_HELD_OUT} such articles, near-copies counted as one
+     * @param model the model to adapt
+     * @param articles unlabelled articles from the site
+     * @param labelled articles with the model's labels
+     * @param seed the random seed
+     * @return empty if fewer than {@value #LEAST_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public static Optional<PairedComparison> heldOut(Model model, List<Article> articles, Corpus labelled, long seed) {
         return new SiteAdapter(model, articles).heldOut(labelled, seed).map(SiteAdapter.HeldOut::comparison);

@@ -8,13 +8,22 @@ import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 
 /**
- * A paragraph on which two models decide otherwise.
+ * Identifies a paragraph on which two models decide differently.
  *
- * @param article its number in the list that was compared
- * @param paragraph its number in the article
+ * @param article the article's index in the compared list
+ * @param paragraph the paragraph's index
+ * @param before the first model's decision
+ * @param after the second model's decision
  */
 public record DecisionChange(int article, int paragraph, Decision before, Decision after) {
-    /** All paragraphs of some articles on which the decisions differ. */
+    /**
+     * Finds all paragraphs on which two models decide differently.
+     *
+     * @param before the first model
+     * @param after the second model
+     * @param articles the articles to classify
+     * @return the changes, in order
+     */
     public static List<DecisionChange> between(
             ParagraphClassifier before, ParagraphClassifier after, List<Article> articles) {
         List<DecisionChange> changes = new ArrayList<>();
@@ -31,7 +40,7 @@ public record DecisionChange(int article, int paragraph, Decision before, Decisi
         return changes;
     }
 
-    /** Whether one of the models drops the paragraph, and the other does not. */
+    /** {@return whether exactly one of the models drops the paragraph} */
     public boolean isAboutDropping() {
         return before == Decision.DROP || after == Decision.DROP;
     }

@@ -8,25 +8,28 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 
 /**
- * What the last quarter of the labelled articles has changed, which says whether more labels will help: models that agree have
- * nothing left to learn of the kind (Bloodgood and Vijay-Shanker, A method for stopping active learning based on stabilizing
- * predictions, 2009).
+ * Measures how much the last quarter of the labelled articles changed the model, which indicates whether more labels will
+ * help (Bloodgood and Vijay-Shanker, A method for stopping active learning based on stabilizing predictions, 2009).
  *
- * @param articles the last ones, as many as a quarter; 0 if there are too few to say anything
- * @param changed paragraphs that are dropped with their labels and not without, or the other way round
- * @param paragraphs that were looked at
+ * @param articles the number of articles in the last quarter; 0 if there are too few to tell
+ * @param changed the number of paragraphs that are dropped only with their labels, or only without
+ * @param paragraphs the number of paragraphs compared
  */
 public record LatestEffect(int articles, int changed, int paragraphs) {
-    /** Before so many articles are labelled, few changes mean little: the next ones may still teach something. */
+    /** With fewer labelled articles, stable predictions do not show that learning has finished. */
     private static final int LEAST = 40;
 
     private static final double SETTLED = 0.002;
 
     /**
-     * Looks at all articles of a site.
+     * Measures the effect on all articles of a site.
      *
+     * @param adapter the site's adapter
      * @param after the model adapted to all labels
-     * @param labelled in the order in which they were labelled
+     * @param site the site's articles
+     * @param labelled the labelled articles, in the order of labelling
+     * @param seed the random seed
+     * @return the effect
      */
     public static LatestEffect of(
             SiteAdapter adapter, ParagraphClassifier after, List<Article> site, Corpus labelled, long seed) {
@@ -45,7 +48,7 @@ public record LatestEffect(int articles, int changed, int paragraphs) {
         return new LatestEffect(lately, (int) changed, paragraphs);
     }
 
-    /** Whether further labels will hardly change anything. */
+    /** {@return whether further labels are unlikely to change the predictions} */
     public boolean isSettled() {
         return articles > 0 && changed <= SETTLED * paragraphs;
     }

@@ -12,25 +12,28 @@ import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
 /**
- * The lines of an article, to find out which recur on its site. Copies of one story, however often a site has printed it, count
- * as one: they are told by their longest paragraph. So no line of a story recurs because the story does.
+ * Holds the hashed lines of an article, to find lines that recur on its site. Copies of a story are identified by their longest
+ * paragraph and count once, so a reprinted story does not look like boilerplate.
  *
- * @param story the longest paragraph as a line
- * @param lines all lines, each once
+ * @param story the hash of the longest paragraph
+ * @param lines the hashes of all lines
  */
 public record StoryLines(long story, Set<Long> lines) {
-    /** A line recurs that stands in so many stories of a site. */
+    /** The number of stories in which a line must appear to count as recurring. */
     public static final int LEAST = 4;
 
+    /** Copies the set. */
     public StoryLines {
         lines = Set.copyOf(lines);
     }
 
     /**
-     * The lines of an article.
+     * Hashes the lines of an article.
      *
-     * @param page is used to read it
-     * @param tokenizer that of the model which is to know the lines
+     * @param article the article
+     * @param page a reusable buffer
+     * @param tokenizer the tokenizer of the model that will use the lines
+     * @return the lines
      */
     public static StoryLines of(Article article, Page page, Tokenizer tokenizer) {
         page.open(article, tokenizer);
@@ -50,14 +53,24 @@ public record StoryLines(long story, Set<Long> lines) {
         return new StoryLines(story, lines);
     }
 
-    /** The lines that recur on the only site that a model is for. */
+    /**
+     * Finds the lines that recur on a single site.
+     *
+     * @param articles the site's articles
+     * @return the recurring lines
+     */
     public static LineMemory recurring(List<StoryLines> articles) {
         TreeMap<Long, int[]> counts = new TreeMap<>();
         stories(articles).forEach((line, stories) -> count(counts, line, stories.size()));
         return memory(counts);
     }
 
-    /** The lines that recur on some sites: each is remembered of its site, and for articles whose site is not known. */
+    /**
+     * Finds the lines that recur on each site. They also apply to articles whose site is unknown.
+     *
+     * @param sites the articles by site
+     * @return the recurring lines
+     */
     public static LineMemory recurring(Map<String, List<StoryLines>> sites) {
         TreeMap<Long, int[]> counts = new TreeMap<>();
         long unknown = LineMemory.siteKey("");
@@ -70,7 +83,7 @@ public record StoryLines(long story, Set<Long> lines) {
         return memory(counts);
     }
 
-    /** The stories in which each line stands that recurs. */
+    /** Returns the stories in which each recurring line appears. */
     private static Map<Long, Set<Long>> stories(List<StoryLines> articles) {
         Map<Long, Set<Long>> stories = new HashMap<>();
         for (StoryLines article : articles) {

@@ -1,8 +1,7 @@
 /**
- * Adapts a trained model to new sites. Start with {@link org.parasift.train.adapt.Adaptation}: its
- * {@link org.parasift.train.adapt.SiteAdapter} collects paragraphs of the new site, and
- * {@code WeightAdjustment} fits the model's linear score of words to them. {@link org.parasift.train.adapt.LabellingOrder} says
- * which articles a person should label first.
+ * Adapts a news model to one site. Start with {@link org.parasift.train.adapt.Adaptation}.
+ * {@link org.parasift.train.adapt.SiteAdapter} finds recurring lines and fine-tunes the model, and
+ * {@link org.parasift.train.adapt.LabellingOrder} selects the articles to label first.
  */
 @NullMarked
 package org.parasift.train.adapt;

@@ -71,6 +71,25 @@ public record Evaluation(
         return of(labels, corpus, predictions, List.of(), Optional.empty(), Intervals.ALL);
     }
 
+    /**
+     * Scores out-of-fold predictions and the decisions that follow from them.
+     *
+     * @param labels all labels, sorted; they order the probabilities
+     * @param corpus the labelled data
+     * @param predictions the predictions, in any order
+     * @param leaked the articles that trained the model
+     * @param policy the model's thresholds
+     * @return the evaluation
+     */
+    public static Evaluation of(
+            List<String> labels,
+            Corpus corpus,
+            List<Prediction> predictions,
+            List<String> leaked,
+            DecisionPolicy policy) {
+        return of(labels, corpus, predictions, leaked, Optional.of(policy), Intervals.ALL);
+    }
+
     private static Evaluation of(
             List<String> labels,
             Corpus corpus,

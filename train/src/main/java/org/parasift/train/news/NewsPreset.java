@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
@@ -15,9 +16,9 @@ import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TooFewRowsException;
 
 /**
- * Trains a news model on a user's own data, by the recipe of the built-in one: on labelled articles, and on articles without
- * labels, which teach words and headlines and are spliced into each other. It is scored on articles, and if there are several
- * sites on sites, that were held out with all their near-duplicates, those without labels among them.
+ * Trains a news model on a user's data with the recipe of the built-in model. Unlabelled articles supply word statistics,
+ * headlines and synthetic examples. The model is cross-validated by article and, with enough sites, by site; near-duplicates,
+ * including unlabelled ones, are held out together.
  */
 public final class NewsPreset {
     private static final int FOLDS = 5;
@@ -38,23 +39,30 @@ public final class NewsPreset {
     private static final NewsSettings SETTINGS =
             NewsSettings.USUAL.anySubject().cautious().selfTrained(0.1f).remembering();
 
+    /**
+     * Drops what is more likely spam than not. The built-in model's threshold guarantees 99% on-topic recall, which a few hundred
+     * articles can only support by dropping far less; users who need a guarantee run {@code tune}.
+     */
+    private static final DecisionPolicy POLICY = new DecisionPolicy(NewsData.SPAM, 0.2, 0.5);
+
     private NewsPreset() {}
 
     /**
-     * Scores on parts that were held out.
+     * Holds the scores of one cross-validation.
      *
-     * @param name what was held out, {@code "article"} or {@code "site"}
-     * @param evaluation the scores, after calibration
+     * @param name the unit that was held out: {@code "article"} or {@code "site"}
+     * @param evaluation the scores after calibration
      */
     public record Part(String name, Evaluation evaluation) {}
 
     /**
-     * The model and its scores.
+     * Holds the model and its scores.
      *
-     * @param parts by article, and by site if there are several
-     * @param model fitted on everything; the last part taught it calibration and thresholds
+     * @param parts the scores by article, then by site if there are enough sites
+     * @param model the model fitted on all data and calibrated on the last cross-validation
      */
     public record Result(List<Part> parts, Model model) {
+        /** Copies the list. */
         public Result {
             parts = List.copyOf(parts);
         }
@@ -63,22 +71,24 @@ public final class NewsPreset {
     /**
      * Trains and scores the model.
      *
-     * @param corpus labelled articles, with their sites if they are known
-     * @param unlabelled articles; the labelled ones may be among them
-     * @param progress is told what has been done
-     * @throws InputException if there is too little to learn from
+     * @param corpus labelled articles, with their sites if known
+     * @param unlabelled other articles, which may include the labelled ones
+     * @param seed the random seed
+     * @param progress receives progress messages
+     * @return the model and its scores
+     * @throws InputException if there is too little data
      */
     public static Result run(Corpus corpus, List<RawArticle> unlabelled, long seed, Consumer<String> progress) {
         check(corpus, unlabelled);
         try {
             return unchecked(corpus, unlabelled, seed, progress);
         } catch (TooFewRowsException e) {
-            // a part in which nothing of a kind is left, though there is enough in all
+            // One fold lacks a kind of example, although the whole corpus has enough.
             InputException tooLittle = new InputException(
                     corpus.file(),
                     0,
-                    "too little in one of the parts: " + e.getMessage(),
-                    "more articles, of more kinds");
+                    "too few examples in one fold: " + e.getMessage(),
+                    "more articles, or more varied ones");
             tooLittle.initCause(e);
             throw tooLittle;
         }
@@ -94,14 +104,16 @@ public final class NewsPreset {
         if (data.sites().size() >= FOLDS) {
             heldOut.add(heldOut(NewsFolds.bySite(data, FOLDS, seed), seed, progress));
         }
-        NewsDecisions decisions = NewsDecisions.of(heldOut.get(heldOut.size() - 1));
+        NewsDecisions decisions = new NewsDecisions(
+                NewsDecisions.of(heldOut.get(heldOut.size() - 1)).calibration(), POLICY);
         List<Part> parts = new ArrayList<>();
         for (CrossValidation part : heldOut) {
             List<Prediction> calibrated =
                     part.predictions().stream().map(decisions::applyTo).toList();
-            parts.add(new Part(part.folds().name(), Evaluation.of(NewsData.LABELS, corpus, calibrated)));
+            parts.add(new Part(
+                    part.folds().name(), Evaluation.of(NewsData.LABELS, corpus, calibrated, List.of(), POLICY)));
         }
-        progress.accept("a model made of everything");
+        progress.accept("fitting on all articles");
         Model model = decisions
                 .applyTo(fit(data, seed))
                 .withManifest(manifest(data, parts, seed))
@@ -135,7 +147,7 @@ public final class NewsPreset {
         }
     }
 
-    /** Of a raw article without a title the first line, if it looks like one. */
+    /** Uses the first line as the title if the article has none and the line looks like one. */
     private static RawArticle withTitle(RawArticle raw) {
         String first = raw.article().text(0);
         boolean stays = !raw.title().isEmpty() || Sentences.ends(first) || Sentences.words(first) > LONGEST_TITLE;

@@ -1,0 +1,306 @@
+package org.parasift.train;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.text.Article;
+import org.parasift.train.OutOfFold.HeldOut;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.corpus.Sketches;
+import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.finetune.FineTuner;
+
+/**
+ * Cross-validates a fine-tuned model and one trained from scratch on the same folds, and writes the better one. This is what
+ * {@code parasift train} does by default. Articles that trained the base model are used for training but are not scored.
+ */
+public final class FineTuneRun {
+    private static final List<String> LABELS = List.of("on-topic", "spam");
+
+    private static final String HELD_OUT = "scores.heldOut";
+
+    /** A lead in F1 that selects the model from scratch even if there are too few articles for a significance test. */
+    private static final double DECISIVE = 0.2;
+
+    private final Corpus corpus;
+    private final TrainRun.Settings settings;
+    private final Base base;
+    private final FineTuner tuner;
+    private final List<String> known;
+    private final boolean allKnown;
+
+    /**
+     * Describes the model to fine-tune.
+     *
+     * @param model a model that {@link FineTuner#supports}
+     * @param name its name in output, such as {@code built-in}
+     * @param development articles that were in view while it was developed, although it was not trained on them
+     */
+    public record Base(Model model, String name, List<Article> development) {
+        /** Copies the list. */
+        public Base {
+            development = List.copyOf(development);
+        }
+    }
+
+    /**
+     * Holds the outcome.
+     *
+     * @param training the chosen model, its scores and its files
+     * @param selection the scores of all candidates
+     */
+    public record Result(TrainRun.Result training, ModelSelection selection) {}
+
+    private FineTuneRun(Corpus corpus, TrainRun.Settings settings, Base base) {
+        this.corpus = corpus;
+        this.settings = settings;
+        this.base = base;
+        this.tuner = new FineTuner(base.model(), settings.seed());
+        this.known = Evaluation.leaked(ParagraphClassifier.of(base.model()), corpus);
+        Set<String> ids = Set.copyOf(known);
+        this.allKnown = corpus.counted().stream()
+                .allMatch(row -> ids.contains(row.article().id()));
+    }
+
+    /**
+     * Checks whether data is suitable for fine-tuning.
+     *
+     * @param corpus the labelled data
+     * @return whether it consists of articles labelled {@code on-topic} and {@code spam}
+     */
+    public static boolean supports(Corpus corpus) {
+        return !corpus.plain() && corpus.labels().equals(LABELS);
+    }
+
+    /**
+     * Trains both candidates and writes the better one with its manifest and metrics.
+     *
+     * @param corpus data that this class {@linkplain #supports supports}
+     * @param settings the folds, seed and output; the trainer, recipe and calibration apply to the model from scratch
+     * @param base the model to fine-tune
+     * @param progress receives the steps, and the folds of the chosen model
+     * @return the chosen model and the comparison
+     * @throws IOException if writing fails
+     */
+    public static Result run(Corpus corpus, TrainRun.Settings settings, Base base, TrainRun.Progress progress)
+            throws IOException {
+        if (!supports(corpus)) {
+            throw new IllegalArgumentException("fine-tuning requires articles labelled " + LABELS);
+        }
+        TrainRun.refuseFolder(settings.output());
+        return new FineTuneRun(corpus, settings, base).run(progress);
+    }
+
+    private Result run(TrainRun.Progress progress) throws IOException {
+        progress.step("training from scratch", 0, 4);
+        List<HeldOut> scratchFolds = new ArrayList<>();
+        TrainRun.Trained scratch = TrainRun.train(corpus, settings, Optional.empty(), collecting(scratchFolds));
+        progress.step("cross-validating the fine-tuned model", 1, 4);
+        List<HeldOut> tunedFolds = crossValidate(scratch.split());
+        progress.step("cross-validating by site", 2, 4);
+        Scored heldOut = scored(scratch.predictions(), tunedFolds);
+        Optional<Scored> bySite = TrainRun.siteSplit(corpus, settings)
+                .map(sites -> scored(
+                        TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
+        Optional<String> forScratch = reasonForScratch(heldOut, bySite);
+
+        progress.step("fitting on all rows", 3, 4);
+        TrainRun.Trained chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
+        (forScratch.isPresent() ? scratchFolds : tunedFolds)
+                .forEach(fold ->
+                        progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold)));
+        ModelSelection selection = new ModelSelection(
+                candidates(heldOut, bySite, chosen.model(), forScratch.isEmpty()),
+                forScratch.orElseGet(() -> reasonForFineTuning(heldOut)));
+        TrainRun.Result result = TrainRun.write(
+                corpus, chosen.warned(warnings()), settings, json -> selection.writeTo(json.putObject("selection")));
+        progress.step("done", 4, 4);
+        return new Result(result, selection);
+    }
+
+    private static TrainRun.Progress collecting(List<HeldOut> folds) {
+        return new TrainRun.Progress() {
+            @Override
+            public void step(String what, int done, int of) {}
+
+            @Override
+            public void fold(Optional<Model> model, List<Prediction> predictions) {
+                folds.add(new HeldOut(model, predictions));
+            }
+        };
+    }
+
+    private List<HeldOut> crossValidate(Split split) {
+        return OutOfFold.inPairs(split.folds(), fold -> {
+            Model model = tuner.fit(split.train(fold));
+            return new HeldOut(Optional.of(model), decided(model, split.test(fold)));
+        });
+    }
+
+    private static List<Prediction> decided(Model model, List<Example> rows) {
+        return Evaluation.predictions(ParagraphClassifier.of(model), LABELS, rows).stream()
+                .map(row -> row.decided(LABELS, model.policy()))
+                .toList();
+    }
+
+    /**
+     * Holds both candidates' predictions for the rows that did not train the base model. If there are none, only the model from
+     * scratch is scored, on all rows.
+     */
+    private record Scored(List<Prediction> scratch, List<Prediction> tuned) {}
+
+    private Scored scored(List<Prediction> scratch, List<HeldOut> tuned) {
+        return new Scored(
+                allKnown ? scratch : unseen(scratch),
+                unseen(tuned.stream()
+                        .flatMap(fold -> fold.predictions().stream())
+                        .toList()));
+    }
+
+    private List<Prediction> unseen(List<Prediction> predictions) {
+        Set<String> ids = Set.copyOf(known);
+        return predictions.stream()
+                .filter(row -> !ids.contains(row.example().article().id()))
+                .toList();
+    }
+
+    /** Returns the predictions that the evaluation covers: as in {@link Evaluation}, all of them if no article is new. */
+    private List<Prediction> scorable(HeldOut fold) {
+        return allKnown ? fold.predictions() : unseen(fold.predictions());
+    }
+
+    private Optional<String> reasonForScratch(Scored heldOut, Optional<Scored> bySite) {
+        if (!tuner.supportsLanguage(corpus.counted())) {
+            return Optional.of("the base model does not support the language of these articles");
+        }
+        if (allKnown
+                || lead(heldOut) <= 0
+                || bySite.filter(sites -> lead(sites) < 0).isPresent()) {
+            return Optional.empty();
+        }
+        SamplingUnits units = SamplingUnits.of(corpus, settings.bySite());
+        boolean clear = lead(heldOut) >= DECISIVE
+                || PairedComparison.of(LABELS, heldOut.tuned(), heldOut.scratch(), units, settings.seed())
+                        .isClear();
+        return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
+    }
+
+    private String reasonForFineTuning(Scored heldOut) {
+        if (allKnown) {
+            return "it is the default when no article can be held out";
+        }
+        return lead(heldOut) < 0 ? "its spam F1 is higher" : "training from scratch is not clearly better";
+    }
+
+    /** Returns by how much the model from scratch leads in spam F1. */
+    private double lead(Scored scored) {
+        return decisions(scored.scratch(), DecisionPolicy.STANDARD)
+                        .map(Decisions::f1)
+                        .orElse(0.0)
+                - decisions(scored.tuned(), base.model().policy())
+                        .map(Decisions::f1)
+                        .orElse(0.0);
+    }
+
+    private static Optional<Decisions> decisions(List<Prediction> rows, DecisionPolicy policy) {
+        return rows.isEmpty() ? Optional.empty() : Decisions.of(LABELS, rows, policy);
+    }
+
+    private TrainRun.Trained fineTuned(TrainRun.Trained scratch, List<HeldOut> folds) {
+        List<Prediction> predictions =
+                folds.stream().flatMap(fold -> scorable(fold).stream()).toList();
+        Model model = tuner.fit(corpus);
+        Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, model.policy());
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        scratch.model().manifest().forEach((key, value) -> {
+            if (key.startsWith("data.") || key.equals("seed") || key.equals(HELD_OUT)) {
+                manifest.putIfAbsent(key, value);
+            }
+        });
+        manifest.put("base", base.name());
+        manifest.put("calibration", "that of the base model");
+        if (allKnown) {
+            manifest.put(HELD_OUT, "none: all articles trained the base model");
+        } else {
+            Scores scores = evaluation.scores();
+            manifest.put("scores.accuracy", figure(scores.accuracy()));
+            manifest.put("scores.averagePrecision", figure(scores.averagePrecision()));
+            manifest.put("scores.macroF1", figure(scores.macroF1()));
+            scores.perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
+        }
+        List<String> warnings = new ArrayList<>(TrainRun.dataWarnings(corpus));
+        if (scratch.split().folds() < 2) {
+            warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
+        }
+        if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
+            warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
+        }
+        return new TrainRun.Trained(scratch.split(), evaluation, predictions, model.withManifest(manifest), warnings);
+    }
+
+    private static String figure(double score) {
+        return String.format(Locale.ROOT, "%.4f", score);
+    }
+
+    private List<ModelSelection.Candidate> candidates(
+            Scored heldOut, Optional<Scored> bySite, Model chosen, boolean fineTuned) {
+        DecisionPolicy policy = base.model().policy();
+        List<ModelSelection.Candidate> candidates = new ArrayList<>();
+        candidates.add(new ModelSelection.Candidate(
+                ModelSelection.FINE_TUNED,
+                fineTuned,
+                decisions(heldOut.tuned(), policy),
+                bySite.flatMap(sites -> decisions(sites.tuned(), policy))));
+        candidates.add(new ModelSelection.Candidate(
+                ModelSelection.FROM_SCRATCH,
+                !fineTuned,
+                decisions(heldOut.scratch(), DecisionPolicy.STANDARD),
+                bySite.flatMap(sites -> decisions(sites.scratch(), DecisionPolicy.STANDARD))));
+        Map<String, Model> unchanged = new LinkedHashMap<>(Map.of(base.name(), base.model()));
+        if (fineTuned && base.model().judgesSubject() && !chosen.judgesSubject()) {
+            unchanged.put(base.name() + " --any-subject", base.model().anySubject());
+        }
+        List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
+        unchanged.forEach((name, model) -> {
+            Optional<Decisions> counts = decisions(decided(model, rows), policy);
+            candidates.add(new ModelSelection.Candidate(name, false, counts, bySite.flatMap(any -> counts)));
+        });
+        return candidates;
+    }
+
+    private List<String> warnings() {
+        List<String> warnings = new ArrayList<>();
+        int articles = corpus.articles().size();
+        if (allKnown) {
+            warnings.add("all articles trained the " + base.name() + " model, so neither it nor the fine-tuned model"
+                    + " has a held-out score. Evaluate them on other articles.");
+        } else if (!known.isEmpty()) {
+            warnings.add(known.size() + " of " + articles + " articles trained the " + base.name()
+                    + " model; they are used for training but left out of the comparison.");
+        }
+        int seen = Sketches.of(base.development()).copies(corpus.articles()).size();
+        if (seen > 0) {
+            warnings.add(
+                    "the built-in model was developed with " + (seen == articles ? "these" : seen + " of these")
+                            + " articles (the seeds) in view, so its score and the fine-tuned score are optimistically biased.");
+        }
+        return warnings;
+    }
+}

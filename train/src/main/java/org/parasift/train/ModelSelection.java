@@ -1,0 +1,63 @@
+package org.parasift.train;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.train.eval.Decisions;
+
+/**
+ * Records how {@link FineTuneRun} chose between a fine-tuned model and one trained from scratch.
+ *
+ * @param candidates the compared models, including the unchanged base model
+ * @param reason why the chosen one was chosen
+ */
+public record ModelSelection(List<Candidate> candidates, String reason) {
+    /** The name of the fine-tuned candidate. */
+    public static final String FINE_TUNED = "fine-tuned";
+
+    /** The name of the candidate trained from scratch. */
+    public static final String FROM_SCRATCH = "from scratch";
+
+    /** Copies the list. */
+    public ModelSelection {
+        candidates = List.copyOf(candidates);
+    }
+
+    /**
+     * Holds a model's keep and drop decisions on held-out paragraphs.
+     *
+     * @param name the model's name
+     * @param chosen whether this model was written
+     * @param heldOut the decisions on the run's folds; empty if all articles trained the base model
+     * @param unseenSites the decisions on folds by site; empty unless these were run in addition
+     */
+    public record Candidate(
+            String name, boolean chosen, Optional<Decisions> heldOut, Optional<Decisions> unseenSites) {}
+
+    /** {@return whether the fine-tuned model was chosen} */
+    public boolean fineTuned() {
+        return candidates.stream().anyMatch(one -> one.chosen() && one.name().equals(FINE_TUNED));
+    }
+
+    void writeTo(ObjectNode json) {
+        ArrayNode all = json.put("reason", reason).putArray("candidates");
+        for (Candidate candidate : candidates) {
+            ObjectNode one = all.addObject().put("name", candidate.name()).put("chosen", candidate.chosen());
+            candidate.heldOut().ifPresent(counts -> write(counts, one.putObject("heldOut")));
+            candidate.unseenSites().ifPresent(counts -> write(counts, one.putObject("unseenSites")));
+        }
+    }
+
+    private static void write(Decisions counts, ObjectNode json) {
+        json.put("paragraphs", counts.spam() + counts.rest())
+                .put("f1", rounded(counts.f1()))
+                .put("precision", rounded(counts.precision()))
+                .put("recall", rounded(counts.recall()))
+                .put("kept", rounded(counts.kept()));
+    }
+
+    private static double rounded(double value) {
+        return Math.rint(value * 1e6) / 1e6;
+    }
+}

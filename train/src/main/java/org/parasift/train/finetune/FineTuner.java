@@ -1,0 +1,267 @@
+package org.parasift.train.finetune;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.FineTuning;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sketches;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.fit.Fitter;
+import org.parasift.train.io.Site;
+
+/**
+ * Fine-tunes a news model on labelled articles. The trees, calibration and thresholds stay as they are. A logistic regression
+ * learns a {@linkplain FineTuning correction} of the spam score, and the topic filter follows the labels: an article with only
+ * spam paragraphs is off-topic.
+ *
+ * <pre>{@code
+ * Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(corpus);
+ * }</pre>
+ *
+ * <p>Features are cached per article, so one instance should serve all folds. Thread-safe and deterministic.
+ */
+public final class FineTuner {
+    /** The manifest key that describes what happened to the topic filter. */
+    public static final String TOPIC = "fineTuning.topic";
+
+    /** Larger data sets are sampled, by whole articles, down to this number of paragraphs. */
+    public static final int MOST_PARAGRAPHS = 40_000;
+
+    private static final String SPAM = "spam";
+    private static final String HASH = "data.sha256.";
+    private static final String VERSION = "version.parasift";
+    private static final int NAMED = 200;
+
+    private final Model base;
+    private final ParagraphClassifier classifier;
+    private final ParagraphClassifier anyTopic;
+    private final Sketches known;
+    private final long seed;
+    private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
+
+    private record Source(Article article, String site) {}
+
+    /**
+     * Holds what the base model makes of an article.
+     *
+     * @param inputs by paragraph; without paragraphs in unsupported languages
+     * @param rejected whether the topic filter drops the article
+     */
+    private record Extracted(Map<Integer, CorrectionFit.Input> inputs, boolean rejected) {}
+
+    /**
+     * Prepares to fine-tune a model.
+     *
+     * @param base the model, which may itself be fine-tuned
+     * @param seed the random seed for sampling large data sets
+     * @throws IllegalArgumentException if the model is not {@linkplain #supports supported}
+     */
+    public FineTuner(Model base, long seed) {
+        if (!supports(base)) {
+            throw new IllegalArgumentException("fine-tuning requires a tree model whose second label is spam");
+        }
+        this.base = base;
+        this.classifier = ParagraphClassifier.of(base);
+        this.anyTopic = ParagraphClassifier.of(base.anySubject());
+        this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
+        this.seed = seed;
+    }
+
+    /**
+     * Checks whether a model can be fine-tuned.
+     *
+     * @param model the model
+     * @return true for the built-in model, models of the news preset, and models fine-tuned from either
+     */
+    public static boolean supports(Model model) {
+        return model.canBeFineTuned() && model.labels().get(1).equals(SPAM);
+    }
+
+    /**
+     * Fits a model for storage, with feature names and self-checks. Its manifest also identifies the base model's training
+     * articles, so that evaluations leave them out.
+     *
+     * @param corpus articles with the base model's labels; may be empty
+     * @return the fine-tuned model
+     */
+    public Model fit(Corpus corpus) {
+        Model model = fit(corpus.counted());
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
+        corpus.hashes().forEach((file, hash) -> manifest.put(HASH + file, hash));
+        // The prefixes keep the base model's files and articles apart from new ones with the same names.
+        base.manifest().forEach((key, value) -> {
+            if (key.startsWith(HASH)) {
+                manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
+            } else if (!key.equals(Evaluation.SKETCHES) && !key.equals("recipe")) {
+                manifest.put("base." + key, value);
+            }
+        });
+        String inherited =
+                known.toString().lines().map(line -> "base/" + line + "\n").collect(Collectors.joining());
+        manifest.put(Evaluation.SKETCHES, inherited + Sketches.of(corpus.articles()));
+        manifest.put("recipe", base.recipe().toString());
+        manifest.put(VERSION, Fitter.versions().getOrDefault(VERSION, "unknown"));
+        return model.withManifest(manifest)
+                .withNames(names(model, sample(corpus.counted())))
+                .withGolden(Fitter.GOLDEN);
+    }
+
+    /**
+     * Fits a model for scoring, such as one fold of a cross-validation.
+     *
+     * @param rows labelled paragraphs; may be empty or have only one label
+     * @return the fine-tuned model, whose manifest describes only this fit
+     */
+    public Model fit(List<Example> rows) {
+        List<List<Example>> articles = sample(rows);
+        List<Extracted> extracted = articles.parallelStream().map(this::extract).toList();
+        List<TopicFit.Labelled> topics = new ArrayList<>();
+        List<CorrectionFit.Row> paragraphs = new ArrayList<>();
+        List<Article> teaching = new ArrayList<>();
+        for (int a = 0; a < articles.size(); a++) {
+            List<Example> own = articles.get(a);
+            Extracted article = extracted.get(a);
+            if (article.inputs().isEmpty()) {
+                continue;
+            }
+            boolean onTopic = own.stream().anyMatch(row -> !row.label().equals(SPAM));
+            topics.add(new TopicFit.Labelled(own.get(0).article(), onTopic, article.rejected()));
+            // The prose of an off-topic article must not teach that prose is boilerplate.
+            if (onTopic || !base.judgesSubject()) {
+                teaching.add(own.get(0).article());
+                for (Example row : own) {
+                    CorrectionFit.Input input = article.inputs().get(row.paragraph());
+                    if (input != null) {
+                        paragraphs.add(new CorrectionFit.Row(input, row.label().equals(SPAM)));
+                    }
+                }
+            }
+        }
+        TopicFit topic = TopicFit.of(base, topics);
+        Model model = topic.model();
+        SortedMap<String, String> manifest = new TreeMap<>();
+        if (model.manifest().containsKey("subject")) {
+            manifest.put("subject", model.manifest().get("subject"));
+        }
+        manifest.put(TOPIC, topic.description());
+        manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
+        if (!paragraphs.isEmpty()) {
+            int newArticles = teaching.size() - known.copies(teaching).size();
+            CorrectionFit.Result fitted = CorrectionFit.of(paragraphs, newArticles, base.calibration());
+            model = model.fineTuned(fitted.tuning());
+            manifest.putAll(fitted.provenance());
+            manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
+        }
+        return model.withManifest(manifest);
+    }
+
+    /**
+     * Checks whether the base model can classify the data.
+     *
+     * @param rows labelled paragraphs
+     * @return whether at least half of the articles are in a language that it supports
+     */
+    public boolean supportsLanguage(List<Example> rows) {
+        List<List<Example>> articles = sample(rows);
+        long supported = articles.parallelStream()
+                .filter(article -> !extract(article).inputs().isEmpty())
+                .count();
+        return 2 * supported >= articles.size();
+    }
+
+    /** Groups rows by article, in a seeded order that does not depend on the other articles, up to the limit. */
+    private List<List<Example>> sample(List<Example> rows) {
+        List<Map.Entry<String, List<Example>>> all =
+                new ArrayList<>(Example.byArticle(rows).entrySet());
+        all.sort(Comparator.comparingLong(
+                article -> new SplittableRandom(31 * seed + article.getKey().hashCode()).nextLong()));
+        List<List<Example>> sample = new ArrayList<>();
+        for (int a = 0, room = MOST_PARAGRAPHS; a < all.size() && room > 0; a++) {
+            List<Example> own = all.get(a).getValue();
+            sample.add(own.subList(0, Math.min(room, own.size())));
+            room -= own.size();
+        }
+        return sample;
+    }
+
+    private Extracted extract(List<Example> article) {
+        Example first = article.get(0);
+        Source source = new Source(first.article(), Site.of(Map.of("site", first.site()), "", ""));
+        Extracted extracted = cache.get(source);
+        if (extracted == null) {
+            extracted = extract(source);
+            cache.put(source, extracted);
+        }
+        return extracted;
+    }
+
+    private Extracted extract(Source source) {
+        Map<Integer, CorrectionFit.Input> inputs = new HashMap<>();
+        FineTuning.extract(anyTopic.forSite(source::site), source.article(), (paragraph, score, features, sparse) -> {
+            long[] keys =
+                    IntStream.range(0, features.size()).mapToLong(features::key).toArray();
+            float[] values = new float[sparse];
+            for (int i = 0; i < sparse; i++) {
+                values[i] = features.value(i);
+            }
+            inputs.put(paragraph, new CorrectionFit.Input(score, keys, values));
+        });
+        boolean rejected = base.judgesSubject()
+                && classifier.forSite(source::site).classify(source.article()).stream()
+                        .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT);
+        return new Extracted(inputs, rejected);
+    }
+
+    /** Finds readable names for the highest-weighted features. */
+    private Map<Long, String> names(Model model, List<List<Example>> articles) {
+        Set<Long> wanted = IntStream.range(0, model.size())
+                .boxed()
+                .sorted(Comparator.comparingDouble(row -> -Math.abs(model.weight(row, 1))))
+                .limit(NAMED)
+                .map(model::key)
+                .collect(Collectors.toCollection(HashSet::new));
+        Map<Long, String> names = new TreeMap<>(base.names());
+        names.keySet().retainAll(wanted);
+        wanted.removeAll(names.keySet());
+        FeatureExtractor extractor = base.recipe().compile(base.knowledge());
+        Page page = new Page();
+        for (List<Example> article : articles) {
+            page.open(article.get(0).article(), extractor.tokenizer());
+            Map<Integer, CorrectionFit.Input> inputs = extract(article).inputs();
+            for (Example row : article) {
+                CorrectionFit.Input input = inputs.get(row.paragraph());
+                if (input != null && Arrays.stream(input.keys()).anyMatch(wanted::contains)) {
+                    FeatureNames found = new FeatureNames();
+                    extractor.extract(page, row.paragraph(), found);
+                    found.byKey().forEach((key, name) -> {
+                        if (wanted.remove(key)) {
+                            names.put(key, name);
+                        }
+                    });
+                }
+            }
+        }
+        return names;
+    }
+}

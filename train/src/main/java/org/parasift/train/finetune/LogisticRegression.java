@@ -1,0 +1,92 @@
+package org.parasift.train.finetune;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import org.parasift.train.fit.Provenances;
+import org.tribuo.MutableDataset;
+import org.tribuo.classification.Label;
+import org.tribuo.classification.LabelFactory;
+import org.tribuo.classification.liblinear.LibLinearClassificationTrainer;
+import org.tribuo.classification.liblinear.LinearClassificationType;
+import org.tribuo.classification.liblinear.LinearClassificationType.LinearType;
+import org.tribuo.common.liblinear.LibLinearModel;
+import org.tribuo.impl.ArrayExample;
+import org.tribuo.provenance.SimpleDataSourceProvenance;
+
+/** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
+final class LogisticRegression {
+    private static final int MOST_ITERATIONS = 100;
+    private static final double TOLERANCE = 1e-4;
+
+    /** Weights are rounded to this step, because LibLinear uses {@code Math.exp}, whose last bit depends on the platform. */
+    private static final double STEP = 0x1p-12;
+
+    /** Tribuo sorts features by name, so names have a fixed width that keeps them in numeric order. */
+    private static final int FIRST_NAME = 0x10000000;
+
+    private static final LabelFactory LABELS = new LabelFactory();
+    private static final Label POSITIVE = new Label("positive");
+    private static final Label NEGATIVE = new Label("negative");
+
+    private final MutableDataset<Label> dataset =
+            new MutableDataset<>(new SimpleDataSourceProvenance("labelled articles", LABELS), LABELS);
+    private final List<String> names = new ArrayList<>();
+
+    /** Holds the fitted log-odds of the positive class, and Tribuo's provenance as manifest entries. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
+
+    /** Adds an example from the first {@code size} entries of the arrays. Feature numbers start at 0. */
+    void add(boolean positive, int[] features, double[] values, int size) {
+        long[] order = new long[size];
+        Arrays.setAll(order, i -> (long) features[i] << Integer.SIZE | i);
+        Arrays.sort(order);
+        String[] sortedNames = new String[size];
+        double[] sortedValues = new double[size];
+        for (int i = 0; i < size; i++) {
+            sortedNames[i] = name(features[(int) order[i]]);
+            sortedValues[i] = values[(int) order[i]];
+        }
+        dataset.add(new ArrayExample<>(positive ? POSITIVE : NEGATIVE, sortedNames, sortedValues));
+    }
+
+    private String name(int feature) {
+        while (names.size() <= feature) {
+            names.add(Integer.toHexString(FIRST_NAME + names.size()));
+        }
+        return names.get(feature);
+    }
+
+    /**
+     * Fits the examples, which must include both classes.
+     *
+     * @param features the length of the returned weight vector
+     * @param cost the inverse of the regularization strength
+     * @param negativeWeight the weight of a negative example relative to a positive one
+     */
+    Fit fit(int features, double cost, float negativeWeight) {
+        LibLinearClassificationTrainer trainer = new LibLinearClassificationTrainer(
+                new LinearClassificationType(LinearType.L2R_LR), cost, MOST_ITERATIONS, TOLERANCE);
+        if (negativeWeight != 1) {
+            trainer.setLabelWeights(Map.of(NEGATIVE, negativeWeight));
+        }
+        LibLinearModel<Label> model = trainer.train(dataset);
+        de.bwaldvogel.liblinear.Model solved = model.getInnerModels().get(0);
+        // LibLinear has one weight vector, which favours the label that it lists first.
+        int sign = solved.getLabels()[0] == model.getOutputIDInfo().getID(POSITIVE) ? 1 : -1;
+        double[] fitted = solved.getFeatureWeights();
+        double[] weights = new double[features];
+        for (int feature = 0; feature < Math.min(features, names.size()); feature++) {
+            int id = model.getFeatureIDMap().getID(names.get(feature));
+            weights[feature] = id < 0 ? 0 : rounded(sign * fitted[id]);
+        }
+        return new Fit(rounded(sign * fitted[model.getFeatureIDMap().size()]), weights, Provenances.of(model));
+    }
+
+    private static double rounded(double weight) {
+        return Math.rint(weight / STEP) * STEP;
+    }
+}

@@ -1,0 +1,140 @@
+package org.parasift.train.finetune;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.parasift.classify.Model;
+import org.parasift.classify.TopicModel;
+import org.parasift.features.ArticleWords;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Idf;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+import org.parasift.token.Tokenizer;
+
+/**
+ * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles, replaced
+ * if a topic model trained on them finds clearly more off-topic articles in cross-validation, and otherwise disabled.
+ *
+ * @param model the base model with the chosen filter
+ * @param description the choice and its reason
+ */
+record TopicFit(Model model, String description) {
+    /** The fraction of on-topic articles that a filter may drop, to allow for borderline articles. */
+    private static final double TOLERATED = 0.02;
+
+    /** The minimum number of on-topic articles, of off-topic articles, and of additional off-topic articles found. */
+    private static final int LEAST = 4;
+
+    private static final int FOLDS = 4;
+    private static final double COST = 10;
+
+    /** The distance kept between the threshold and the least typical on-topic articles, as a factor of their probability. */
+    private static final double MARGIN = 0.9;
+
+    /**
+     * Describes a labelled article.
+     *
+     * @param onTopic whether any paragraph is labelled on-topic
+     * @param rejected whether the base model's filter drops it
+     */
+    record Labelled(Article article, boolean onTopic, boolean rejected) {}
+
+    static TopicFit of(Model base, List<Labelled> articles) {
+        if (!base.judgesSubject()) {
+            return new TopicFit(base, "no filter");
+        }
+        List<Article> on = articles(articles, true);
+        List<Article> off = articles(articles, false);
+        long lost = articles.stream().filter(a -> a.rejected() && a.onTopic()).count();
+        boolean accepted = lost <= TOLERATED * on.size();
+        long found = accepted ? articles.stream().filter(Labelled::rejected).count() - lost : 0;
+        if (on.size() >= LEAST && off.size() >= found + LEAST) {
+            Tokenizer tokenizer = base.recipe().compile(base.knowledge()).tokenizer();
+            List<TopicModel> folds = IntStream.range(0, FOLDS)
+                    .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
+                    .toList();
+            double lowest = heldOut(on, folds)[(int) (TOLERATED * on.size())];
+            double threshold = Math.min(0.5, MARGIN * lowest);
+            long own = Arrays.stream(heldOut(off, folds))
+                    .filter(probability -> probability < threshold)
+                    .count();
+            if (own >= found + LEAST && 2 * own >= off.size()) {
+                return new TopicFit(
+                        base.withTopicModel(fit(on, off, tokenizer).withThreshold(threshold)),
+                        "filter learned from " + on.size() + " on-topic and " + off.size() + " off-topic articles");
+            }
+        }
+        String drops = lost + " of " + on.size() + " on-topic articles";
+        return accepted
+                ? new TopicFit(base, "filter kept; it drops " + drops)
+                : new TopicFit(base.anySubject(), "filter disabled; it would drop " + drops);
+    }
+
+    private static List<Article> articles(List<Labelled> articles, boolean onTopic) {
+        return articles.stream()
+                .filter(labelled -> labelled.onTopic() == onTopic)
+                .map(Labelled::article)
+                .toList();
+    }
+
+    private static List<Article> without(List<Article> articles, int fold) {
+        return IntStream.range(0, articles.size())
+                .filter(i -> i % FOLDS != fold)
+                .mapToObj(articles::get)
+                .toList();
+    }
+
+    /** Returns the out-of-fold probabilities of being on-topic, ascending. */
+    private static double[] heldOut(List<Article> articles, List<TopicModel> folds) {
+        return IntStream.range(0, articles.size())
+                .mapToDouble(i -> folds.get(i % FOLDS)
+                        .classify(articles.get(i), "")
+                        .probability()
+                        .orElseThrow())
+                .sorted()
+                .toArray();
+    }
+
+    private static TopicModel fit(List<Article> on, List<Article> off, Tokenizer tokenizer) {
+        List<Article> all = new ArrayList<>(on);
+        all.addAll(off);
+        Page page = new Page();
+        ArticleWords words = new ArticleWords();
+        Map<Long, Integer> frequencies = new TreeMap<>();
+        for (Article article : all) {
+            page.open(article, tokenizer);
+            FeatureVector counts = words.count(page, "");
+            for (int i = 0; i < counts.size(); i++) {
+                frequencies.merge(counts.key(i), 1, Integer::sum);
+            }
+        }
+        // A word from a single article says nothing about other articles.
+        frequencies.values().removeIf(frequency -> frequency < 2);
+        long[] keys = frequencies.keySet().stream().mapToLong(Long::longValue).toArray();
+        Idf idf = Idf.learned(
+                keys, frequencies.values().stream().mapToInt(Integer::intValue).toArray(), all.size());
+        LogisticRegression regression = new LogisticRegression();
+        for (int a = 0; a < all.size(); a++) {
+            page.open(all.get(a), tokenizer);
+            FeatureVector vector = words.weigh(page, "", idf);
+            int[] features = new int[vector.size() + 1];
+            double[] values = new double[features.length];
+            int size = 0;
+            for (int i = 0; i < vector.size(); i++) {
+                features[size] = Arrays.binarySearch(keys, vector.key(i));
+                values[size] = vector.value(i);
+                size += features[size] >= 0 ? 1 : 0;
+            }
+            // Tribuo refuses an example without features, so each has a spare one that is 0.
+            features[size] = keys.length;
+            values[size] = 0;
+            regression.add(a < on.size(), features, values, size + 1);
+        }
+        LogisticRegression.Fit fit = regression.fit(keys.length, COST, (float) on.size() / off.size());
+        return TopicModel.of(fit.bias(), keys, fit.weights(), idf, 0.5, 0.5);
+    }
+}
