@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +23,6 @@ import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.eval.Scores;
 import org.parasift.train.finetune.FineTuner;
 
 /**
@@ -33,8 +31,6 @@ import org.parasift.train.finetune.FineTuner;
  */
 public final class FineTuneRun {
     private static final List<String> LABELS = List.of("on-topic", "spam");
-
-    private static final String HELD_OUT = "scores.heldOut";
 
     /** A lead in F1 that selects the model from scratch even if there are too few articles for a significance test. */
     private static final double DECISIVE = 0.2;
@@ -229,22 +225,15 @@ public final class FineTuneRun {
         Model model = tuner.fit(corpus);
         Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, model.policy());
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        scratch.model().manifest().forEach((key, value) -> {
-            if (key.startsWith("data.") || key.equals("seed") || key.equals(HELD_OUT)) {
-                manifest.putIfAbsent(key, value);
-            }
-        });
+        TrainingManifest.of(corpus, scratch.split(), evaluation, model.recipe(), settings.trainer(), settings.seed())
+                .forEach((key, value) -> {
+                    if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && !allKnown)) {
+                        manifest.putIfAbsent(key, value);
+                    }
+                });
+        manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
         manifest.put("base", base.name());
         manifest.put("calibration", "that of the base model");
-        if (allKnown) {
-            manifest.put(HELD_OUT, "none: all articles trained the base model");
-        } else {
-            Scores scores = evaluation.scores();
-            manifest.put("scores.accuracy", figure(scores.accuracy()));
-            manifest.put("scores.averagePrecision", figure(scores.averagePrecision()));
-            manifest.put("scores.macroF1", figure(scores.macroF1()));
-            scores.perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
-        }
         List<String> warnings = new ArrayList<>(TrainRun.dataWarnings(corpus));
         if (scratch.split().folds() < 2) {
             warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
@@ -253,10 +242,6 @@ public final class FineTuneRun {
             warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
         }
         return new TrainRun.Trained(scratch.split(), evaluation, predictions, model.withManifest(manifest), warnings);
-    }
-
-    private static String figure(double score) {
-        return String.format(Locale.ROOT, "%.4f", score);
     }
 
     private List<ModelSelection.Candidate> candidates(
@@ -289,8 +274,12 @@ public final class FineTuneRun {
         List<String> warnings = new ArrayList<>();
         int articles = corpus.articles().size();
         if (allKnown) {
+            String own = base.model().manifest().get("scores.f1.spam");
             warnings.add("all articles trained the " + base.name() + " model, so neither it nor the fine-tuned model"
-                    + " has a held-out score. Evaluate them on other articles.");
+                    + " has a held-out score. Evaluate them on other articles."
+                    + (own == null
+                            ? ""
+                            : " The " + base.name() + " model's own cross-validation gave spam F1 " + own + "."));
         } else if (!known.isEmpty()) {
             warnings.add(known.size() + " of " + articles + " articles trained the " + base.name()
                     + " model; they are used for training but left out of the comparison.");

@@ -23,7 +23,6 @@ import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
-import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Prediction;
@@ -177,9 +176,14 @@ final class TrainCommand extends Verb {
             return training.preset(columns.read(console, data), unlabelled);
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
+        Path to = output == null
+                ? TrainingText.near(console.root().resolve("model").resolve("parasift.psm"))
+                : output;
+        if (TribuoTraining.applies(candidates.all(), to)) {
+            return TribuoTraining.run(this, columns, candidates.all(), settings(from, to));
+        }
         if (!modelOut) {
-            Path usual = TrainingText.near(console.root().resolve("model").resolve("parasift.psm"));
-            train(from, output == null ? usual : output);
+            train(from, to);
             return ExitCode.DONE;
         }
         Path folder = Files.createTempDirectory("parasift");
@@ -210,9 +214,9 @@ final class TrainCommand extends Verb {
         }
     }
 
-    private Model train(Path from, Path to) throws IOException {
+    private TrainRun.Settings settings(Path from, Path to) {
         List<Choice.Candidate> tried = candidates.all();
-        TrainRun.Settings settings = new TrainRun.Settings(
+        return new TrainRun.Settings(
                 from,
                 columns.columns(),
                 columns.lenient(),
@@ -223,6 +227,10 @@ final class TrainCommand extends Verb {
                 compact,
                 calibration,
                 to);
+    }
+
+    private Model train(Path from, Path to) throws IOException {
+        TrainRun.Settings settings = settings(from, to);
         Findings findings = new Findings();
         boolean modelOut = OutputOptions.isDash(output);
         Trained trained;
@@ -239,7 +247,7 @@ final class TrainCommand extends Verb {
                         "articles labelled on-topic and spam, which "
                                 + given(BASE_OPTIONS).get() + " requires");
             }
-            trained = fineTune ? fineTune(corpus, settings, watch) : fromScratch(corpus, settings, tried, watch);
+            trained = fineTune ? fineTune(corpus, settings, watch) : fromScratch(corpus, settings, watch);
         }
         console.describe(trained.text(), modelOut || report.instead());
         if (report.isWanted()) {
@@ -287,14 +295,14 @@ final class TrainCommand extends Verb {
         }
         Path folder = seeds();
         try {
-            return CorpusReader.read(folder, CsvColumns.USUAL, false).articles();
+            return CorpusReader.readSeeds(folder).articles();
         } catch (IOException | InputException e) {
             return List.of(); // the seeds only add a warning, and training on other data must work without them
         }
     }
 
-    private Trained fromScratch(Corpus corpus, TrainRun.Settings settings, List<Choice.Candidate> tried, Watch watch)
-            throws IOException {
+    private Trained fromScratch(Corpus corpus, TrainRun.Settings settings, Watch watch) throws IOException {
+        List<Choice.Candidate> tried = candidates.all();
         Optional<Choice> choice =
                 tried.size() > 1 ? Optional.of(Choice.of(corpus, settings, tried, watch::step)) : Optional.empty();
         TrainRun.Settings best =

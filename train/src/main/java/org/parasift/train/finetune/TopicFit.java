@@ -26,6 +26,9 @@ record TopicFit(Model model, String description) {
     /** The fraction of on-topic articles that a filter may drop, to allow for borderline articles. */
     private static final double TOLERATED = 0.02;
 
+    /** The same for a filter that drops {@value #LEAST} off-topic articles for each on-topic one. */
+    private static final double TOLERATED_IF_USEFUL = 0.05;
+
     /** The minimum number of on-topic articles, of off-topic articles, and of additional off-topic articles found. */
     private static final int LEAST = 4;
 
@@ -50,8 +53,10 @@ record TopicFit(Model model, String description) {
         List<Article> on = articles(articles, true);
         List<Article> off = articles(articles, false);
         long lost = articles.stream().filter(a -> a.rejected() && a.onTopic()).count();
-        boolean accepted = lost <= TOLERATED * on.size();
-        long found = accepted ? articles.stream().filter(Labelled::rejected).count() - lost : 0;
+        long rejected = articles.stream().filter(Labelled::rejected).count() - lost;
+        boolean accepted = lost <= TOLERATED * on.size()
+                || (rejected >= LEAST * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * on.size()));
+        long found = accepted ? rejected : 0;
         if (on.size() >= LEAST && off.size() >= found + LEAST) {
             Tokenizer tokenizer = base.recipe().compile(base.knowledge()).tokenizer();
             List<TopicModel> folds = IntStream.range(0, FOLDS)

@@ -1,0 +1,194 @@
+package org.parasift.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Link;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.TopicModel;
+import org.parasift.classify.Trees;
+import org.parasift.classify.Trees.Node.Leaf;
+import org.parasift.classify.Trees.Node.Split;
+import org.parasift.classify.Verdict;
+import org.parasift.features.ArticleWords;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Idf;
+import org.parasift.features.Knowledge;
+import org.parasift.features.Page;
+import org.parasift.text.Article;
+import org.parasift.token.Tokenizer;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.finetune.FineTuner;
+
+class FineTuneRunTest {
+    private static final String POLITICS = "treaty minister border embassy envoy summit ceasefire troops sanctions";
+    private static final String SPORT = "match goal coach league striker stadium referee season trophy";
+    private static final String FOOD = "soup onion butter oven recipe flour garlic kitchen dinner";
+
+    @TempDir
+    Path folder;
+
+    /** Drops short lines, and articles without the word "treaty". */
+    private static Model base() {
+        FeatureRecipe recipe = FeatureRecipe.parse("""
+                recipe 1
+                tokens
+                words orders=1,2
+                shape
+                weighting tf=count idf=no norm=l2
+                """);
+        Trees trees = Trees.builder(recipe.compile().columns(), new double[] {0, -9})
+                .tree(0, new Split(0, 20, true, new Leaf(3, 1), new Leaf(-3, 1)))
+                .build();
+        Page page = new Page();
+        page.open("treaty", Tokenizer.standard());
+        long[] key = {new ArticleWords().count(page, "").key(0)};
+        return Model.trees(recipe, List.of("on-topic", "spam"), Link.EITHER, trees, Knowledge.NONE)
+                .withTopicModel(TopicModel.of(-5, key, new double[] {10}, Idf.of(key, new float[] {1}), 0.5, 0.5));
+    }
+
+    /** Has two paragraphs of story, an advertisement that the base model misses, and a short line that it finds. */
+    private static Article article(String topic, int number) {
+        SplittableRandom random = new SplittableRandom(31L * number + topic.hashCode());
+        List<String> words = List.of(topic.split(" ", -1));
+        IntFunction<String> sentence = any -> "The " + words.get(0) + " was in the news and "
+                + random.ints(12, 0, words.size()).mapToObj(words::get).collect(Collectors.joining(" of the "))
+                + ".";
+        return Article.of(
+                words.get(0) + number,
+                List.of(sentence.apply(0), sentence.apply(1), "Buy our blue mug today, offer " + number, "Share"));
+    }
+
+    private static Stream<Example> labelled(String topic, int from, int to, boolean onTopic) {
+        return IntStream.range(from, to).boxed().flatMap(number -> {
+            Article article = article(topic, number);
+            return IntStream.range(0, 4)
+                    .mapToObj(p -> new Example(
+                            article, p, onTopic && p < 2 ? "on-topic" : "spam", "", Sure.YES, "site" + number % 3, 0));
+        });
+    }
+
+    private static Corpus corpus(Stream<Example> examples) {
+        List<Example> rows = examples.toList();
+        List<Article> articles = rows.stream().map(Example::article).distinct().toList();
+        return new Corpus("a.csv", "a.csv", false, articles, rows, new TreeMap<>(Map.of("a.csv", "12")), 0);
+    }
+
+    private static List<Decision> decisions(Model model, String topic) {
+        return ParagraphClassifier.of(model).classify(article(topic, 999)).stream()
+                .map(Verdict::decision)
+                .toList();
+    }
+
+    private static long kept(Model model, String topic) {
+        return decisions(model, topic).stream().filter(d -> d != Decision.DROP).count();
+    }
+
+    private FineTuneRun.Result run(Model base, Corpus corpus) throws IOException {
+        TrainRun.Settings settings = TrainRun.Settings.of(folder, folder.resolve("m.psm"));
+        return FineTuneRun.run(corpus, settings, new FineTuneRun.Base(base, "base", List.of()), (what, done, of) -> {});
+    }
+
+    @Test
+    void learnsWhatTheBaseMissesAndKeepsWhatItKnows() throws IOException {
+        assertThat(kept(base(), POLITICS)).isEqualTo(3);
+        FineTuneRun.Result result = run(base(), corpus(labelled(POLITICS, 0, 8, true)));
+        Model model = ModelFile.read(result.training().modelFile());
+        assertThat(result.selection().fineTuned()).isTrue();
+        assertThat(decisions(model, POLITICS))
+                .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
+        assertThat(kept(model, SPORT)).isZero();
+        assertThat(result.selection().candidates())
+                .allMatch(one -> one.unseenSites().isPresent());
+        assertThat(result.selection()
+                        .candidates()
+                        .get(2)
+                        .heldOut()
+                        .orElseThrow()
+                        .recall())
+                .isEqualTo(0.5);
+        assertThat(model.manifest().get("provenance.trainer")).startsWith("org.tribuo.");
+        assertThat(model.names().values()).contains("word:mug");
+
+        byte[] first = Files.readAllBytes(result.training().modelFile());
+        run(base(), corpus(labelled(POLITICS, 0, 8, true)));
+        assertThat(result.training().modelFile()).hasBinaryContent(first);
+    }
+
+    @Test
+    void denseFeaturesAreLearnedFromManyArticles() {
+        Model model = new FineTuner(base(), 1).fit(corpus(labelled(POLITICS, 0, 300, true)));
+        assertThat(model.names().values()).anyMatch(name -> name.startsWith("shape:"));
+        assertThat(decisions(model, POLITICS))
+                .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);
+    }
+
+    @Test
+    void onTopicArticlesAboutSportDisableTheFilter() {
+        Model model = new FineTuner(base(), 1).fit(corpus(labelled(SPORT, 0, 5, true)));
+        assertThat(model.judgesSubject()).isFalse();
+        assertThat(kept(model, SPORT)).isEqualTo(2);
+    }
+
+    @Test
+    void offTopicArticlesTrainANewFilter() {
+        Stream<Example> off = Stream.concat(labelled(POLITICS, 0, 6, false), labelled(FOOD, 0, 6, false));
+        Model model = new FineTuner(base(), 1).fit(corpus(Stream.concat(labelled(SPORT, 0, 8, true), off)));
+        assertThat(kept(model, SPORT)).isEqualTo(2);
+        assertThat(kept(model, POLITICS)).isZero();
+        assertThat(kept(model, FOOD)).isZero();
+    }
+
+    @Test
+    void articlesThatTrainedTheBaseAreNeverScored() throws IOException {
+        Model once = new FineTuner(base(), 1).fit(corpus(labelled(POLITICS, 0, 5, true)));
+        FineTuneRun.Result partly = run(once, corpus(labelled(POLITICS, 2, 9, true)));
+        assertThat(partly.training().evaluation().scored()).isEqualTo(16);
+        assertThat(partly.training().warnings()).anyMatch(text -> text.startsWith("3 of 7 articles trained"));
+        Model twice = partly.training().model();
+        assertThat(kept(twice, POLITICS)).isEqualTo(2);
+        assertThat(Evaluation.leaked(ParagraphClassifier.of(twice), corpus(labelled(POLITICS, 0, 12, true))))
+                .hasSize(9);
+
+        FineTuneRun.Result none = run(once, corpus(labelled(POLITICS, 0, 5, true)));
+        assertThat(none.selection().fineTuned()).isTrue();
+        assertThat(none.selection().candidates())
+                .filteredOn(one -> one.heldOut().isPresent())
+                .extracting(ModelSelection.Candidate::name)
+                .containsExactly(ModelSelection.FROM_SCRATCH);
+        assertThat(none.training().model().manifest()).doesNotContainKey("scores.f1.spam");
+    }
+
+    @Test
+    void anUnsupportedLanguageIsTrainedFromScratch() throws IOException {
+        List<Example> rows = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            String story = ("Министры обсудили договор номер " + i + " и границу " + i + ". ").repeat(4);
+            Article article = Article.of("r" + i, List.of(story, "Подпишитесь " + i));
+            rows.add(new Example(article, 0, "on-topic", "", Sure.YES, "", 0));
+            rows.add(new Example(article, 1, "spam", "", Sure.YES, "", 0));
+        }
+        FineTuneRun.Result result = run(base(), corpus(rows.stream()));
+        assertThat(result.selection().reason()).contains("language");
+        assertThat(result.training().model().trees()).isEmpty();
+    }
+}
