@@ -40,7 +40,9 @@ class AdaptTest {
     @Test
     void aSiteTakesArticlesAndAModelOfNews() throws IOException {
         Path linear = root.resolve("linear.psm");
-        assertThat(Run.in(root, "", "train", Run.SEEDS, "-o", linear).code()).isZero();
+        assertThat(Run.in(root, "", "train", Run.SEEDS, "--from-scratch", "-o", linear)
+                        .code())
+                .isZero();
         Run wrong = Run.in(root, "", "adapt", "--unlabelled", site(6), "-m", linear, "-o", root.resolve("x.psm"));
         assertThat(wrong.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
         assertThat(wrong.err()).contains("no model of news articles").hasLineCount(1);
@@ -63,18 +65,16 @@ class AdaptTest {
         assertThat(run.code()).as(run.out() + run.err()).isZero();
         assertThat(run.out())
                 .contains(
-                        "18 labelled paragraphs of 6 articles",
-                        "of 8 articles without labels",
-                        "changed   the decision on")
+                        "18 labelled paragraphs of 6 articles", "in 8 unlabelled articles", "changed   the decision on")
                 .contains("held out  by article, before and after", "F1 of spam", "wrote     " + adapted);
         assertThat(Run.in(root, "", "inspect", adapted).out()).contains("adapted.labelled = 18");
     }
 
     @Test
-    void withoutLabelsItIsSaidThatNobodyKnows() throws IOException {
+    void withoutLabelsTheModelIsNotEvaluated() throws IOException {
         Path adapted = root.resolve("site.psm");
         Run run = Run.in(root, "", "adapt", "--unlabelled", site(8), "-o", adapted);
         assertThat(run.code()).isZero();
-        assertThat(run.out()).contains("whether it is better nobody knows", "wrote     " + adapted);
+        assertThat(run.out()).contains("the model was not evaluated", "wrote     " + adapted);
     }
 }

@@ -24,7 +24,7 @@ class ReportTest {
                 .doesNotContain("<script", "http://", "https://", "src=", "@import", "url(")
                 .contains(
                         "default-src 'none'",
-                        "prove nothing",
+                        "too few to estimate",
                         "two-line rule",
                         "The worst errors",
                         "SHA-256 of labels.csv");

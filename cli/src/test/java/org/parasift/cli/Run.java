@@ -100,7 +100,7 @@ record Run(int code, String out, String err) {
         return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** A folder with the project's seeds and a model trained on them. */
+    /** A folder with the project's seeds and a linear model trained on them. */
     static Path trained(Path root) throws IOException {
         Path seeds = Files.createDirectories(root.resolve("seeds"));
         try (var files = Files.list(SEEDS)) {
@@ -108,7 +108,7 @@ record Run(int code, String out, String err) {
                 Files.copy(file, seeds.resolve(file.getFileName().toString()));
             }
         }
-        Run run = in(root, "", "train");
+        Run run = in(root, "", "train", "--from-scratch");
         if (run.code() != 0) {
             throw new AssertionError(run.err());
         }

@@ -59,7 +59,7 @@ class VerbsTest {
                         "5 articles, 99 paragraphs",
                         "4 groups",
                         "two-line rule",
-                        "99 paragraphs prove nothing",
+                        "99 paragraphs are too few",
                         "use it    with -m " + root.resolve("again.psm"));
         assertThat(root.resolve("again.psm")).exists();
         assertThat(JSON.readTree(root.resolve("again.manifest.json").toFile())

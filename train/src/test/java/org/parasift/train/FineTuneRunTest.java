@@ -63,7 +63,7 @@ class FineTuneRunTest {
         page.open("treaty", Tokenizer.standard());
         long[] key = {new ArticleWords().count(page, "").key(0)};
         return Model.trees(recipe, List.of("on-topic", "spam"), Link.EITHER, trees, Knowledge.NONE)
-                .withTopicModel(TopicModel.of(-5, key, new double[] {10}, Idf.of(key, new float[] {1}), 0.5, 0.5));
+                .withTopicModel(TopicModel.of(-5, key, new double[] {100}, Idf.of(key, new float[] {1}), 0.5, 0.5));
     }
 
     /** Has two paragraphs of story, an advertisement that the base model misses, and a short line that it finds. */

@@ -145,7 +145,7 @@ class AdaptationTest {
     }
 
     @Test
-    void aModelWithoutAScoreOfWordsCannotBeAdapted() {
+    void aLinearModelCannotBeAdapted() {
         Model linear = Model.linear(
                 FeatureRecipe.texts(),
                 List.of("on-topic", "spam"),
@@ -156,6 +156,6 @@ class AdaptationTest {
         assertThat(Adaptation.isPossible(linear)).isFalse();
         assertThatThrownBy(() -> Adaptation.of(linear, SITE, Corpus.EMPTY, 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("no score of words");
+                .hasMessageContaining("requires a tree model");
     }
 }
