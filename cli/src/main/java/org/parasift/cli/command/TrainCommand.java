@@ -303,8 +303,9 @@ final class TrainCommand extends Verb {
 
     private Trained fromScratch(Corpus corpus, TrainRun.Settings settings, Watch watch) throws IOException {
         List<Choice.Candidate> tried = candidates.all();
-        Optional<Choice> choice =
-                tried.size() > 1 ? Optional.of(Choice.of(corpus, settings, tried, watch::step)) : Optional.empty();
+        Optional<Choice> choice = tried.size() > 1
+                ? Optional.of(Choice.of(corpus, settings, tried, (what, done, of) -> watch.step(what, done, of)))
+                : Optional.empty();
         TrainRun.Settings best =
                 choice.map(found -> settings.with(found.best())).orElse(settings);
         TrainRun.Result result = TrainRun.run(corpus, best, choice, watch);
