@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.command.ExitCode;
 
 class FineTunedModelTest {
-    private static final Path ARTICLE = Run.SEEDS.resolve("000_e9ef81e98f718a95.txt");
+    private static final Path ARTICLE = Run.SEEDS.resolve("003_bd0859deabb9f25c.txt");
 
     @TempDir
     static Path root;

@@ -142,9 +142,8 @@ public final class TrainRun {
         }
     }
 
-    /** Is told what is being done, and shown what comes of it. */
-    @FunctionalInterface
     /** Receives progress and the results of each fold. */
+    @FunctionalInterface
     public interface Progress {
         /**
          * Reports that a step begins.

@@ -83,7 +83,7 @@ class FineTuneRunTest {
             Article article = article(topic, number);
             return IntStream.range(0, 4)
                     .mapToObj(p -> new Example(
-                            article, p, onTopic && p < 2 ? "on-topic" : "spam", "", Sure.YES, "site" + number % 3, 0));
+                            article, p, onTopic && p < 2 ? "on-topic" : "spam", "", Sure.YES, "site" + number, 0));
         });
     }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
+import org.parasift.classify.Model;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.ModelSelection;
@@ -107,7 +108,7 @@ public final class TrainingText {
         StringBuilder text = new StringBuilder();
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         text.append("wrote     " + (toFile ? result.modelFile() : "standard output") + " ("
-                + Figures.count(result.model().size(), "feature") + ", " + Files.size(result.modelFile())
+                + size(result.model()) + ", " + Files.size(result.modelFile())
                 + " bytes)\n");
         if (toFile) {
             text.append("          " + near(result.manifestFile()) + "\n");
@@ -115,6 +116,14 @@ public final class TrainingText {
             text.append("use it    with -m " + near(result.modelFile()) + "\n");
         }
         return text.toString();
+    }
+
+    private static String size(Model model) {
+        String features = Figures.count(model.size(), "feature");
+        return model.trees()
+                .map(trees -> Figures.count(trees.size(), "tree")
+                        + (model.fineTuning().isPresent() ? ", " + features + " fine-tuned" : ""))
+                .orElse(features);
     }
 
     /** Lists the compared settings and marks the chosen ones. */
