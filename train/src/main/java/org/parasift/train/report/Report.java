@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
+import org.parasift.train.ModelSelection;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
@@ -26,6 +27,7 @@ import org.parasift.train.report.internal.Html;
  * @param learning the learning curve, if requested
  * @param warnings caveats shown with the summary
  * @param command the command line that reproduces the page
+ * @param selection the candidates that training chose between, if any
  */
 public record Report(
         Corpus corpus,
@@ -36,7 +38,8 @@ public record Report(
         Findings findings,
         Optional<LearningCurve> learning,
         List<String> warnings,
-        String command)
+        String command,
+        Optional<ModelSelection> selection)
         implements ReportData {
     private static final int VALUE_CHARS = 300;
 
@@ -51,6 +54,25 @@ public record Report(
         predictions = decided;
         findings = findings.decided(labels, policy);
         warnings = List.copyOf(warnings);
+    }
+
+    /** Creates a report without candidates. */
+    public Report(
+            Corpus corpus,
+            Optional<Split> split,
+            Evaluation evaluation,
+            List<Prediction> predictions,
+            Model model,
+            Findings findings,
+            Optional<LearningCurve> learning,
+            List<String> warnings,
+            String command) {
+        this(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.empty());
+    }
+
+    /** Returns a copy that also compares the candidate models. */
+    public Report withSelection(ModelSelection candidates) {
+        return new Report(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.of(candidates));
     }
 
     /** Writes the page atomically. */
@@ -73,6 +95,7 @@ public record Report(
                 .and("drop", Figures.threshold(policy.drop()))
                 .and("review", policy.review() < policy.drop() ? Figures.threshold(policy.review()) : "")
                 .and("summary", new SummarySection(this).view().and("warnings", warnings))
+                .and("selection", selection.map(of -> new SelectionSection(of, model).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())
                 .and("curves", charts.curves())

@@ -22,10 +22,12 @@ import org.parasift.classify.Trees.Node.Leaf;
 import org.parasift.classify.Trees.Node.Split;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
+import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.Fitter;
@@ -76,6 +78,23 @@ class ReportTest {
         assertThat(SummarySection.verdict(false, 1, 0.979)).isEqualTo("scores lower, but not significantly");
         assertThat(SummarySection.verdict(false, 0.95, 0.979)).isEqualTo("scores higher, but not significantly");
         assertThat(SummarySection.verdict(false, 1, 1)).isEqualTo("scores the same");
+    }
+
+    @Test
+    void candidatesAreComparedBeforeTheDetails() throws IOException {
+        Decisions decisions = new Decisions(10, 8, 0, 0, 10, 100);
+        ModelSelection selection = new ModelSelection(
+                List.of(
+                        new ModelSelection.Candidate("fine-tuned", true, Optional.of(decisions), Optional.empty()),
+                        new ModelSelection.Candidate("<built-in>", false, Optional.empty(), Optional.empty())),
+                "its spam F1 is higher");
+        assertThat(ofSeeds().withSelection(selection).html())
+                .containsSubsequence(
+                        "<b>fine-tuned</b>, because its spam F1 is higher.",
+                        "fine-tuned (chosen)</th><td>0.800</td><td>98.0%</td>",
+                        "&lt;built-in&gt;</th><td>–</td>",
+                        "<nav>")
+                .doesNotContain("unseen sites");
     }
 
     /** Five articles decide nothing, however good the score. */
@@ -199,7 +218,7 @@ class ReportTest {
         assertThat(html)
                 .contains(
                         "On 99 paragraphs of 5 articles held out from training, the model finds",
-                        "99 paragraphs prove nothing",
+                        "99 paragraphs are too few to estimate performance on other data.",
                         "2 articles in 1 cluster share text",
                         "memorized them: 0 of 99.",
                         "Showing 2 of 2 errors, most confident first.",

@@ -1,0 +1,42 @@
+package org.parasift.train.report;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.parasift.classify.Model;
+import org.parasift.train.ModelSelection;
+import org.parasift.train.ModelSelection.Candidate;
+import org.parasift.train.eval.Decisions;
+import org.parasift.train.finetune.FineTuner;
+
+/** The candidate models that training compared, and why one was chosen. */
+record SelectionSection(ModelSelection selection, Model model) {
+    View view() {
+        List<View> tables = new ArrayList<>();
+        table("held-out folds", Candidate::heldOut).ifPresent(tables::add);
+        table("unseen sites", Candidate::unseenSites).ifPresent(tables::add);
+        String chosen = selection.candidates().stream()
+                .filter(Candidate::chosen)
+                .map(Candidate::name)
+                .findFirst()
+                .orElse("none");
+        return View.of("chosen", chosen)
+                .and("reason", selection.reason())
+                .and("tables", tables)
+                .and("topic", model.manifest().getOrDefault(FineTuner.TOPIC, ""));
+    }
+
+    private Optional<View> table(String heading, Function<Candidate, Optional<Decisions>> scores) {
+        if (selection.candidates().stream().map(scores).allMatch(Optional::isEmpty)) {
+            return Optional.empty();
+        }
+        List<List<String>> rows = selection.candidates().stream()
+                .map(candidate -> List.of(
+                        candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
+                        scores.apply(candidate).map(of -> Figures.score(of.f1())).orElse("–"),
+                        scores.apply(candidate).map(of -> Figures.percent(of.kept())).orElse("–")))
+                .toList();
+        return Optional.of(View.table(List.of(heading, "spam F1", "on-topic recall"), rows));
+    }
+}
