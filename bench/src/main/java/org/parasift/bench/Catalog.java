@@ -43,9 +43,9 @@ final class Catalog {
     }
 
     /**
-     * The regular expressions by which JMH finds what {@code names} ask for; none asks for all.
+     * Returns JMH include patterns for the given names, or for all benchmarks if there are none.
      *
-     * @throws BenchException if a name is neither a group, a class, nor a class and one of its methods
+     * @throws BenchException if a name is not a group, a class or a method
      */
     List<String> includes(List<String> names) {
         List<String> includes = new ArrayList<>();
@@ -75,7 +75,7 @@ final class Catalog {
         return String.join(", ", groups.keySet()) + "; " + String.join(", ", classes.keySet());
     }
 
-    /** Groups, classes and their questions, one a line. */
+    /** Lists the groups and their classes, one per line. */
     String list() {
         StringBuilder text = new StringBuilder();
         groups.forEach((group, names) -> {

@@ -29,23 +29,23 @@ final class ComparisonOptions {
             description = "Slowdown that counts as a regression. Default: ${DEFAULT-VALUE}.")
     private double factor = 1.2;
 
-    /** Refuses a factor by which a run could fail that is as fast as the earlier one. */
+    /** Rejects a factor below 1, which would fail an equally fast run. */
     void requireFactorOfOne() {
         if (!(factor >= 1)) {
             throw new ParameterException(spec.commandLine(), "--factor " + factor + ": expected at least 1");
         }
     }
 
-    /** The earlier report, if one was asked for; read it before a run, which may write over it. */
+    /** Reads the earlier report, if any. Call this before the run, which may overwrite it. */
     @Nullable
     Report earlier() throws IOException {
         return against == null ? null : Report.read(against);
     }
 
     /**
-     * Prints what has changed since an earlier report, if there is one.
+     * Prints the changes since an earlier report, if there is one.
      *
-     * @return the exit code: 1 if ours has become slower by more than the factor or the two have nothing in common, else 0
+     * @return the exit code: 1 for a regression or if the reports share no measurement, otherwise 0
      */
     int compare(@Nullable Report before, Report now, PrintWriter out) {
         if (before == null) {

@@ -31,7 +31,7 @@ final class ScoreOptions {
             description = "Output folder. Default: bench/reports, or bench/target/reports with --quick.")
     private @Nullable Path out;
 
-    /** The folder of the data, in which some files must be. */
+    /** Returns the data folder after checking that it contains the given files. */
     Path data(String... files) {
         if (!Files.isDirectory(data)) {
             throw new ParameterException(spec.commandLine(), "--data " + data + ": no such folder");
@@ -55,7 +55,7 @@ final class ScoreOptions {
     /**
      * Writes and prints a report.
      *
-     * @param conditions what is to be known of the run besides its time, commit and JDK
+     * @param conditions details of the run other than its time, commit and JDK
      */
     void write(ScoreReport report, RunInfo info, Map<String, String> conditions) throws IOException {
         Map<String, String> all = new LinkedHashMap<>();

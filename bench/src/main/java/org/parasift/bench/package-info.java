@@ -1,7 +1,7 @@
 /**
- * The program behind {@code ./parasift bench}. Start with {@link org.parasift.bench.Main}. Speed is measured in
- * {@code token}, {@code model} and, for whole programs, {@code process}; how right models are in {@code quality} (the news model)
- * and {@code accuracy} (public sets of texts). {@code text} has the inputs, {@code report} writes the results.
+ * The {@code ./parasift bench} program; see {@link Main}. {@code token}, {@code model} and {@code process} measure
+ * speed, {@code quality} and {@code accuracy} measure models, {@code text} provides the inputs and {@code report}
+ * renders the results.
  */
 @NullMarked
 package org.parasift.bench;

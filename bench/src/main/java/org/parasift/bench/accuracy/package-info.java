@@ -1,6 +1,6 @@
 /**
- * How often linear models over words are right on public sets of texts, beside named peers. Start with
- * {@link org.parasift.bench.accuracy.AccuracyRun}; {@code TunedCompetitor} says what each may choose and how.
+ * Compares linear text classifiers on public datasets. Start with {@link AccuracyRun}; {@code TunedCompetitor}
+ * defines how each system selects its settings.
  */
 @NullMarked
 package org.parasift.bench.accuracy;

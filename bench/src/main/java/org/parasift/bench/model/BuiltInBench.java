@@ -16,8 +16,8 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How fast is the built-in model? Whole articles, every paragraph of them, from String to probability; and how much of it
- * goes into the columns that its trees read.
+ * How fast does the built-in model classify paragraphs? Measures whole articles from text to probability, and feature
+ * extraction alone.
  */
 @State(Scope.Thread)
 @Label(value = "How fast does the built-in model classify paragraphs?", items = "tokens")
@@ -37,10 +37,7 @@ public class BuiltInBench {
     private final Page page = new Page();
     private final float[] row = new float[extractor.columns().size()];
 
-    /**
-     * Reads everything some times, because it takes Java about five seconds to compile all of this; the warm-up that it
-     * shares with other benchmarks is too short.
-     */
+    /** Warms up further, because JIT compilation of the model takes about five seconds. */
     @Setup
     public void compile() {
         for (int i = 0; i < READINGS; i++) {
@@ -48,7 +45,7 @@ public class BuiltInBench {
         }
     }
 
-    /** The number of paragraphs that are called spam, with one thread's session. */
+    /** Classifies with a reused session and counts the spam paragraphs. */
     @Benchmark
     @Label(value = "Parasift Session", ours = true)
     public long parasift(Counters work) {
@@ -63,7 +60,7 @@ public class BuiltInBench {
         return spam;
     }
 
-    /** The number of paragraphs that are called spam, a Verdict each. */
+    /** Classifies into {@code Verdict} objects and counts the spam paragraphs. */
     @Benchmark
     @Label(value = "Parasift classify", ours = true)
     public long parasiftVerdicts(Counters work) {
@@ -77,7 +74,7 @@ public class BuiltInBench {
         return spam;
     }
 
-    /** The columns alone; the number of those of all paragraphs that are not 0. */
+    /** Extracts the dense features and counts those that are not zero. */
     @Benchmark
     @Label(value = "Parasift, feature extraction only", ours = true)
     public long parasiftColumns(Counters work) {

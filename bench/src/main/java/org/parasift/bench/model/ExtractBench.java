@@ -15,7 +15,7 @@ import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
-/** What does it cost to come from a text of 1.3 kB to its words and word pairs? The features of all texts are counted. */
+/** How fast are unigrams and bigrams extracted from texts of 1.3 kB? Each method returns the feature count. */
 @State(Scope.Thread)
 @Label(value = "How fast are unigrams and bigrams extracted?", items = "texts")
 public class ExtractBench {

@@ -18,10 +18,9 @@ import org.tribuo.util.tokens.Tokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How long does it take to come from labelled texts to a model? The same trainer with the same settings at the end of our
- * pipeline and of Tribuo's. Ours includes the export and the comparison of every row with the trained weights; of support
- * vectors also what turns margins into probabilities, which Tribuo's does not offer. LibLinear's problems are solved by
- * LibLinear there and by coordinate descent of our own here, to the same answer.
+ * How fast is a model trained, given the same algorithm and settings in Parasift's pipeline and in Tribuo's? Parasift's
+ * time includes the export, a parity check on every row and, for SVMs, probability calibration. It solves LibLinear's
+ * problems with its own coordinate descent and reaches the same solution.
  */
 @State(Scope.Thread)
 @Label(value = "How fast is a model trained, given the same algorithm?", items = "texts")

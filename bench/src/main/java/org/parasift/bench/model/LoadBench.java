@@ -13,7 +13,7 @@ import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ModelFile;
 
-/** How long does it take to load the same weights, ours and Tribuo's? From a file in the folder for temporary files. */
+/** How fast do Parasift and Tribuo load the same weights from a temporary file? */
 @State(Scope.Thread)
 @Label(value = "How fast is a model loaded?", items = "models")
 public class LoadBench {

@@ -13,7 +13,7 @@ import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.ModelFile;
 
-/** How long does it take to save the same weights, ours and Tribuo's? To a file in the folder for temporary files. */
+/** How fast do Parasift and Tribuo save the same weights to a temporary file? */
 @State(Scope.Thread)
 @Label(value = "How fast is a model saved?", items = "models")
 public class SaveBench {

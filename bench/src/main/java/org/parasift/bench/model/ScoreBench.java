@@ -16,10 +16,8 @@ import org.tribuo.Prediction;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast does a text of 1.3 kB get its label from a linear model over words and word pairs, compared with Tribuo's
- * predict with the same weights? From String to the probability of the label, all texts that the model was trained on.
- * Before anything is measured every text must have the same label in both and a probability within {@value #APART}, or
- * the run fails.
+ * How fast does a linear model classify texts of 1.3 kB, compared with Tribuo's prediction from the same weights? The
+ * run fails unless both give every text the same label and a probability within {@value #APART}.
  */
 @State(Scope.Thread)
 @Label(value = "How fast does a linear model classify texts, given the same weights?", items = "texts")

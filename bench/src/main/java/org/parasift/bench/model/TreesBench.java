@@ -18,9 +18,8 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * What is it worth to score all paragraphs of an article at once, a bit each, or to walk complete trees side by side without
- * a branch? The built-in model's trees over the columns of news paragraphs; and the same with a number missing that no tree
- * asks for, which sends all of them node by node.
+ * How much faster do trees score rows in batches? Scores news paragraphs with the built-in trees in three ways: a whole
+ * article at once, complete trees without branches, and node by node.
  */
 @State(Scope.Thread)
 @Label(value = "How much faster do trees score rows in batches?", items = "rows")

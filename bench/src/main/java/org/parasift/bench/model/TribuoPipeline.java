@@ -28,9 +28,8 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 import org.tribuo.util.tokens.Tokenizer;
 
 /**
- * Tribuo's own way from texts to a model: {@code BasicPipeline} with words and word pairs (each feature counts once),
- * {@code MutableDataset}, and a trainer: logistic regression by {@code LinearSGDTrainer} with AdaGrad unless another is
- * given.
+ * Tribuo's standard text pipeline: {@code BasicPipeline} with binary unigrams and bigrams, {@code MutableDataset} and a
+ * trainer, by default logistic regression with AdaGrad.
  */
 public final class TribuoPipeline {
     static final long SEED = 1;
@@ -84,7 +83,7 @@ public final class TribuoPipeline {
         return trainer.train(data);
     }
 
-    /** A model that {@code serializeToFile} wrote; only files of one's own may be loaded so. */
+    /** Loads a model written by {@code serializeToFile}. Use this only for trusted files. */
     public static Model<Label> load(Path file) throws IOException {
         return Model.deserializeFromFile(file).castModel(Label.class);
     }

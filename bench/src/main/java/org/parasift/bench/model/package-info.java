@@ -1,7 +1,6 @@
 /**
- * Benchmarks of feature extraction, models and training, against Tribuo's own text pipeline. Start with
- * {@link org.parasift.bench.model.ScoreBench}; {@code SameWeights} makes the two systems that it compares, and its Javadoc
- * says in what they are equal.
+ * Compares feature extraction, prediction and training with Tribuo's text pipeline. Start with {@link ScoreBench};
+ * {@code SameWeights} builds the two equivalent models.
  */
 @NullMarked
 package org.parasift.bench.model;

@@ -11,14 +11,13 @@ import java.util.function.Function;
 import org.parasift.bench.text.LabelledText;
 
 /**
- * A text classifier as its users run it: a program that trains on a file of its own form and prints a label for each line of
- * another. All use words and word pairs, unless their label says otherwise.
+ * A text classifier run as an external program. All use unigrams and bigrams unless their label says otherwise.
  *
- * @param name stable name
- * @param label name for people
- * @param trainLabel what training does, for people
- * @param trains whether it trains a model of its own; if not, it takes that of the one before it with the same model file
- * @param modelFile name of the file that training writes into the folder
+ * @param name a stable identifier
+ * @param label the display name for prediction
+ * @param trainLabel the display name for training
+ * @param trains whether it trains its own model rather than reusing that of an earlier system
+ * @param modelFile the name of the model file
  */
 public record Competitor(
         String name,
@@ -87,12 +86,12 @@ public record Competitor(
                 launcher, verb, inputs.csv().toString(), "-m", model(inputs).toString());
     }
 
-    /** A label as every system can print it: without blanks. */
+    /** Removes whitespace from a label, so that every system can print it. */
     public static String oneWord(String label) {
         return label.replaceAll("[\\s\\p{Cntrl}\\p{Z}]+", "-");
     }
 
-    /** How many of the labels that {@link #predict} has printed are the expected ones. */
+    /** Counts the printed labels that equal the expected ones. */
     public int right(Path printed, List<String> expected) throws IOException {
         List<String> given = Files.readAllLines(printed);
         if (given.size() != expected.size()) {

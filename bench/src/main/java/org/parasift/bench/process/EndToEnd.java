@@ -23,31 +23,30 @@ import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.text.LabelledText;
 
 /**
- * How long do whole programs take from a file of texts to their labels, starting and loading the model included? And from
- * a file of labelled rows to a model? Systems take turns, so that a change of the machine hits all of them; of each the
- * median run is reported, its whisker is the slowest and the fastest.
+ * How fast are whole programs at training and prediction, including start-up and model loading? Runs are interleaved,
+ * so that changes in machine speed affect all systems alike. Reports the median and range of each.
  *
- * @param train rows to train on
- * @param test rows to label, repeated until there are enough bytes; shares of right labels are taken from them
- * @param bytes of the file of texts, at least
- * @param pairs how often each labels the file
+ * @param train the training rows
+ * @param test the rows to classify, repeated to reach {@code bytes}
+ * @param bytes the minimum size of the file to classify
+ * @param pairs the number of prediction runs per system
  */
 public record EndToEnd(
         List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, List<Competitor> competitors) {
-    /** Our systems and whichever peers are installed. */
+    /** Selects Parasift and the baselines that are installed. */
     public static EndToEnd here(
             List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, Path root, String trainer) {
         return new EndToEnd(oneLine(train), oneLine(test), bytes, pairs, Competitor.all(root, trainer));
     }
 
-    /** The same with one more system, {@code fasttext-own}: fastText with these settings, as {@code -lr 1 -epoch 25}. */
+    /** Adds the system {@code fasttext-own} with settings such as {@code -lr 1 -epoch 25}. */
     public EndToEnd andFastText(String settings) {
         List<Competitor> more = new ArrayList<>(competitors);
         more.add(Competitor.ownFastText(settings));
         return new EndToEnd(train, test, bytes, pairs, more);
     }
 
-    /** The same with the systems of these names; with all of them if there are no names. */
+    /** Keeps the named systems, or all of them if the list is empty. */
     public EndToEnd only(List<String> names) {
         List<Competitor> some = competitors.stream()
                 .filter(system -> names.isEmpty() || names.contains(system.name()))

@@ -9,20 +9,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * One run of a program.
+ * The resources used by one run of a program.
  *
- * @param seconds from start to end by the clock
- * @param cpuSeconds of all its threads, as far as the system tells
- * @param peakBytes the most memory it held at a time (VmHWM); 0 where the system does not tell
+ * @param seconds the wall-clock time
+ * @param cpuSeconds the CPU time of all threads, where available
+ * @param peakBytes the peak resident memory (VmHWM), or 0 if unavailable
  */
 public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
     private static final long POLL_MILLIS = 5;
 
     /**
-     * Runs a program to its end.
+     * Runs a program to completion.
      *
-     * @param out takes what it prints
-     * @throws IOException if it cannot be started or fails; the message has the end of what it complained
+     * @param out the file that receives its standard output
+     * @throws IOException if it cannot start or fails; the message includes the end of its error output
      */
     public static ProcessRun of(List<String> command, Path out) throws IOException {
         Path complaints = Files.createTempFile("parasift-bench", ".err");

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.bench.internal.GarbageCollector;
 
-/** Programs that are run from outside, and the folders that they work in. */
+/** Utilities for external programs and their working folders. */
 public final class Programs {
     private Programs() {}
 
-    /** Whether a program stands on the PATH. */
+    /** Returns whether a program is on the PATH. */
     public static boolean isInstalled(String program) {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .anyMatch(folder -> !folder.isEmpty() && Files.isExecutable(Path.of(folder, program)));

@@ -5,22 +5,22 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * One bar of a report.
+ * The speed of one system in one benchmark.
  *
- * @param group what it may be compared with: class and parameters, {@code Scripts RUSSIAN}
- * @param question what the group asks
- * @param name stable name inside the group, {@code lucene}
- * @param label name for people, {@code Lucene StandardTokenizer}
+ * @param group the class and parameters, such as {@code Scripts RUSSIAN}; only measurements of one group are comparable
+ * @param question the question that the group answers
+ * @param name a stable identifier within the group
+ * @param label the display name
  * @param ours whether it measures Parasift
- * @param unit of value, low and high; more is always better: {@code MB/s} (UTF-8) or {@code ops/s}
- * @param value mean (JMH) or median (whole processes)
- * @param low lower end of the whisker, at least 0: of the 99.9 % confidence interval (JMH) or the slowest run
- * @param high upper end of the whisker
- * @param items what is counted, {@code tokens}
- * @param itemsPerSecond 0 if nothing is counted
- * @param bytesPerOp allocated a call; -1 if not measured
- * @param bytesPerItem allocated an item; -1 if not measured
- * @param more further columns by title, in the order of the titles
+ * @param unit {@code MB/s} (UTF-8) or {@code ops/s}
+ * @param value the mean (JMH) or median (whole processes)
+ * @param low the lower bound of the 99.9% confidence interval (JMH), or the slowest run
+ * @param high the upper bound, or the fastest run
+ * @param items what is counted, such as {@code tokens}
+ * @param itemsPerSecond the item rate, or 0 if nothing is counted
+ * @param bytesPerOp the bytes allocated per call, or -1 if not measured
+ * @param bytesPerItem the bytes allocated per item, or -1 if not measured
+ * @param more additional columns by name
  */
 public record Measurement(
         String group,
@@ -45,7 +45,7 @@ public record Measurement(
         more = Collections.unmodifiableMap(new TreeMap<>(more));
     }
 
-    /** The name that is the same in every report. */
+    /** Returns the identifier that matches measurements across reports. */
     public String key() {
         return group + "." + name;
     }

@@ -18,21 +18,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Under what conditions a report was measured.
+ * The conditions under which a report was measured.
  *
  * @param title what was measured
- * @param date when the run began, ISO 8601, to the minute, UTC
- * @param commit of the project, {@code +} after it when the work tree was not clean; {@code unknown} outside a repository
- * @param cpu as the system names it
- * @param cores available to the virtual machine
- * @param memory of the machine
- * @param os name and release
- * @param load of the machine in the minute before the run; much of it makes the report worthless
- * @param jdk virtual machine and its version
- * @param flags of the measured virtual machines
- * @param method forks, iterations and the like
- * @param input what was read
- * @param versions of the peers, by name
+ * @param date the start of the run in ISO 8601, UTC
+ * @param commit the project's commit, followed by {@code +} if there were local changes, or {@code unknown}
+ * @param cpu the CPU model
+ * @param cores the cores available to the JVM
+ * @param memory the machine's memory
+ * @param os the operating system and its version
+ * @param load the load average before the run
+ * @param jdk the JVM and its version
+ * @param flags the flags of the measured JVMs
+ * @param method the forks, iterations and similar settings
+ * @param input a description of the input
+ * @param versions the versions of the compared libraries, by name
  */
 public record RunInfo(
         String title,
@@ -52,7 +52,7 @@ public record RunInfo(
         versions = Collections.unmodifiableMap(new TreeMap<>(versions));
     }
 
-    /** The conditions of a run that begins here and now. */
+    /** Describes a run that starts now on this machine. */
     public static RunInfo here(String title, Path root, String flags, String method, String input) throws IOException {
         var os = ManagementFactory.getOperatingSystemMXBean();
         String memory = "unknown";

@@ -5,8 +5,8 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
 /**
- * How much text a benchmark has read and how many items it has found: JMH divides both counts by the time and writes them beside the score, so that a
- * report can say MB/s, tokens/s and bytes a token without knowing the inputs.
+ * Counts the text read and the items found. JMH reports both as rates, from which reports derive MB/s, tokens/s and
+ * bytes per token.
  */
 @State(Scope.Thread)
 @AuxCounters(AuxCounters.Type.OPERATIONS)

@@ -7,8 +7,8 @@ import java.util.Random;
 import java.util.SplittableRandom;
 
 /**
- * A text and its label. {@link #generated} makes them of the pinned English: reviews' length, two labels whose words
- * come from different seeds, so that there is something to learn.
+ * A text and its label. {@link #generated} makes texts with two labels whose words come from different seed articles,
+ * so that they can be learned.
  */
 public record LabelledText(String label, String text) {
     /** The usual length of a film review. */

@@ -3,7 +3,7 @@ package org.parasift.bench.text;
 import java.io.IOException;
 import java.util.List;
 
-/** Paragraphs as the benchmarks read them: each a String of its own, in an array, with their size known. */
+/** An array of paragraphs with their total size. */
 public final class TextSet {
     private final String[] paragraphs;
     private final long utf8Bytes;
@@ -14,9 +14,8 @@ public final class TextSet {
     }
 
     /**
-     * The pinned paragraphs of a kind, at the size the system properties ask for, moved together in memory by a collection.
-     * Without it every paragraph lies between the generator's garbage, until the first collection, and that comes early
-     * to a tokenizer which allocates and never to one which does not, which then reads at half its speed.
+     * Generates paragraphs and compacts them with a garbage collection. Without one, they stay scattered among the
+     * generator's garbage, which halves the speed of a tokenizer that never triggers a collection itself.
      */
     public static TextSet of(BenchText kind) {
         TextSet text = new TextSet(kind.paragraphs());
@@ -24,7 +23,7 @@ public final class TextSet {
         return text;
     }
 
-    /** Reads a paragraph, counts what it finds, and returns a number that nobody could know without reading. */
+    /** Tokenizes a paragraph and returns a checksum, so that the work cannot be optimized away. */
     @FunctionalInterface
     public interface Reader {
         long read(String paragraph, Counters found) throws IOException;

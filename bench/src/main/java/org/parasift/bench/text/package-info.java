@@ -1,6 +1,6 @@
 /**
- * The pinned inputs. Start with {@link org.parasift.bench.text.BenchText}: it names every kind of text there is;
- * {@link org.parasift.bench.text.MarkovText} makes megabytes of it from a small sample.
+ * Reproducible benchmark inputs. {@link BenchText} lists the kinds of text, and {@code MarkovText} generates them
+ * from small samples.
  */
 @NullMarked
 package org.parasift.bench.text;

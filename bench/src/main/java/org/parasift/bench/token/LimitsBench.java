@@ -11,8 +11,8 @@ import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.TextSet;
 
 /**
- * How fast could any tokenizer be on this machine? What every one must at least do to the same English news: take the
- * chars out of the String, look at each, look each up in a table.
+ * How fast could any tokenizer be on this machine? Measures the minimum work on the same text: copying the characters,
+ * reading them and looking each one up in a table.
  */
 @State(Scope.Thread)
 @Label("How fast could any tokenizer be on this machine?")

@@ -1,6 +1,6 @@
 /**
- * The tokenizer's benchmarks. Start with {@link org.parasift.bench.token.TokenizersBench}, which holds the peers
- * against each other through a {@code TokenizerAdapter} each, whose Javadoc says exactly what is measured. {@link org.parasift.bench.token.LimitsBench} tells how much there is to gain.
+ * Tokenizer benchmarks. Start with {@link TokenizersBench}; each {@code TokenizerAdapter} documents exactly what is
+ * measured, and {@link LimitsBench} gives an upper bound.
  */
 @NullMarked
 package org.parasift.bench.token;
