@@ -36,9 +36,11 @@ import picocli.CommandLine.Spec;
             EndToEndCommand.class,
             HtmlCommand.class,
             LabellingCommand.class,
+            LearningCurveCommand.class,
             QualityCommand.class,
             RenderCommand.class,
             SparkCommand.class,
+            TopicCommand.class,
             TribuoCommands.Train.class,
             TribuoCommands.Predict.class
         },
@@ -48,6 +50,7 @@ import picocli.CommandLine.Spec;
             "",
             "System properties (set them in PARASIFT_JAVA_OPTS):",
             "  -Dbench.articles=FILE  JSON Lines articles for the builtin and trees benchmarks",
+            "  -Dbench.pages=FILE     JSON Lines with an html field for the pages benchmark",
             "  -Dbench.corpus=FILE    text that replaces the generated English",
             "",
             "Exit codes: 0 success; 1 regression, invalid input or I/O error; 2 usage error.",
@@ -146,6 +149,7 @@ final class BenchCommand implements Callable<Integer> {
         }
         String corpus = System.getProperty("bench.corpus", "");
         String articles = System.getProperty("bench.articles", "");
+        String pages = System.getProperty("bench.pages", "");
         int bytes = Integer.getInteger("bench.bytes", profile.bytes());
         String input = (corpus.isEmpty()
                         ? String.format(Locale.ROOT, "text generated from the seed articles, %.1f MB", bytes / 1e6)
@@ -154,13 +158,15 @@ final class BenchCommand implements Callable<Integer> {
                 + ", one paragraph per call; 1 MB is 10^6 bytes of UTF-8"
                 + (articles.isEmpty()
                         ? ""
-                        : "; articles from " + Path.of(articles).getFileName());
+                        : "; articles from " + Path.of(articles).getFileName())
+                + (pages.isEmpty() ? "" : "; web pages from " + Path.of(pages).getFileName());
         String title = names.isEmpty() ? "everything" : String.join(", ", names);
         RunInfo run = RunInfo.here(title, Reports.root(), String.join(" ", Profile.JVM_ARGS), profile.text(), input);
         Map<String, String> properties = new LinkedHashMap<>();
         properties.put("bench.bytes", Integer.toString(bytes));
         properties.put("bench.corpus", corpus);
         properties.put("bench.articles", articles);
+        properties.put("bench.pages", pages);
         List<Map<String, String>> variants = new ArrayList<>(List.of(properties));
         if (text != null) {
             Map<String, String> own = new LinkedHashMap<>(properties);

@@ -15,10 +15,16 @@ import org.parasift.train.report.internal.BarChart;
 /** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
 public final class SpeedPage {
     private static final Map<String, String> TITLES = Map.of(
-            "Tokenizers", "Tokenizer speed",
-            "BuiltIn", "Built-in model speed",
-            "Score", "Linear model speed",
-            "EndToEnd", "End-to-end speed");
+            "Tokenizers",
+            "Tokenizer speed",
+            "BuiltIn",
+            "Built-in model speed",
+            "Pages",
+            "HTML extraction speed",
+            "Score",
+            "Linear model speed",
+            "EndToEnd",
+            "End-to-end speed");
 
     /** The stored name of the accuracy column. */
     private static final String ACCURACY = "right";

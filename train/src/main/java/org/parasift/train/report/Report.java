@@ -72,7 +72,17 @@ public record Report(
 
     /** Returns a copy that also compares the candidate models. */
     public Report withSelection(ModelSelection candidates) {
-        return new Report(corpus, split, evaluation, predictions, model, findings, learning, warnings, command, Optional.of(candidates));
+        return new Report(
+                corpus,
+                split,
+                evaluation,
+                predictions,
+                model,
+                findings,
+                learning,
+                warnings,
+                command,
+                Optional.of(candidates));
     }
 
     /** Writes the page atomically. */

@@ -34,8 +34,12 @@ record SelectionSection(ModelSelection selection, Model model) {
         List<List<String>> rows = selection.candidates().stream()
                 .map(candidate -> List.of(
                         candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
-                        scores.apply(candidate).map(of -> Figures.score(of.f1())).orElse("–"),
-                        scores.apply(candidate).map(of -> Figures.percent(of.kept())).orElse("–")))
+                        scores.apply(candidate)
+                                .map(of -> Figures.score(of.f1()))
+                                .orElse("–"),
+                        scores.apply(candidate)
+                                .map(of -> Figures.percent(of.kept()))
+                                .orElse("–")))
                 .toList();
         return Optional.of(View.table(List.of(heading, "spam F1", "on-topic recall"), rows));
     }
