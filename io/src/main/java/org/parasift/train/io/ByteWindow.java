@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 
 /**
- * The bytes of a stream from the beginning of a record on, as many as the record needs. What has been passed over is
- * forgotten when more is read, and then the record begins at another index.
+ * A growing buffer that starts at the current record. Reading more discards consumed bytes, which changes all indices.
  */
 final class ByteWindow implements Closeable {
     private final EncodedInput in;
@@ -25,7 +24,7 @@ final class ByteWindow implements Closeable {
         return in;
     }
 
-    /** The buffer; valid from {@link #start} to {@link #end} until more is read. */
+    /** Returns the buffer, which is valid from {@link #start} to {@link #end} until the next {@link #fill}. */
     byte[] bytes() {
         return bytes;
     }
@@ -42,31 +41,31 @@ final class ByteWindow implements Closeable {
         return end - start;
     }
 
-    /** Whether nothing follows the end. */
+    /** Returns whether the stream ends at {@link #end}. */
     boolean ended() {
         return ended;
     }
 
-    /** The byte order mark that was left out before the first byte; empty if there was none. */
+    /** Returns the byte order mark that was skipped, or an empty string. */
     String byteOrderMark() {
         return in.byteOrderMark() ? "\uFEFF" : "";
     }
 
-    /** Where in the stream a byte of the buffer stands. */
+    /** Converts a buffer index to a stream offset. */
     long offset(int index) {
         return passed + index;
     }
 
-    /** The next record begins there. */
+    /** Consumes the bytes before an index. */
     void pass(int to) {
         start = to;
     }
 
     /**
-     * Reads more, but never waits for what isn't there yet if there is anything. Of a large record it reads half as much
-     * again where it can, so that looking at the whole record after each call takes no more than linear time.
+     * Reads more bytes, blocking only until some arrive. It grows a large record by half if that much is available, so
+     * rescanning the record after each call takes linear time.
      *
-     * @return false if there is no more
+     * @return false at the end of the stream
      */
     boolean fill() throws IOException {
         if (ended) {

@@ -19,7 +19,7 @@ public final class DataReaders {
 
     private DataReaders() {}
 
-    /** Whether a file with this beginning holds JSON objects. */
+    /** Returns whether a file with this beginning contains JSON objects. */
     public static boolean beginsJson(String start) {
         return JSON.matcher(start).lookingAt();
     }
@@ -41,10 +41,15 @@ public final class DataReaders {
     }
 
     /**
-     * The records of a stream.
+     * Detects the format of a stream and opens it. If labels are wanted, fastText files and Label Studio exports are
+     * recognized too.
      *
-     * @param json whether they are JSON; if empty they are if the stream begins with a brace or a bracket
-     * @throws MalformedDataException if a table has no header, or if the file is neither a table nor JSON
+     * @param in the decompressed stream
+     * @param options how to read the records
+     * @param json whether the stream is JSON, or empty to detect it
+     * @return a reader
+     * @throws IOException if reading fails
+     * @throws MalformedDataException if a table has no header, or the format has no records
      */
     public static DataReader open(InputStream in, RecordOptions options, Optional<Boolean> json) throws IOException {
         LookAhead ahead = new LookAhead(in, HEAD, true);

@@ -1,11 +1,10 @@
 package org.parasift.train.io;
 
 /**
- * Finds the end of a row that is too large to be held: a line end outside of quotes, which count at the beginning of a value.
- * The row may come in pieces.
+ * Finds the end of a row that is too large to buffer: the first line end outside quotes. The row may arrive in pieces.
  */
 final class RowEnd {
-    /** Where in a value the next byte stands. */
+    /** The position within a value. */
     private enum State {
         BEGIN,
         PLAIN,
@@ -21,12 +20,12 @@ final class RowEnd {
         this.separator = (byte) separator;
     }
 
-    /** Whether the row has a quoted value that has not ended yet. */
+    /** Returns whether a quoted value is still open. */
     boolean isOpen() {
         return state == State.QUOTED;
     }
 
-    /** Where the next row begins; -1 if not in this piece. */
+    /** Returns the index where the next row begins, or -1 if it is not in this piece. */
     int find(byte[] bytes, int from, int to) {
         for (int i = from; i < to; i++) {
             byte b = bytes[i];

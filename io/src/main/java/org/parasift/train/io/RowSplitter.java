@@ -82,12 +82,12 @@ final class RowSplitter {
         allQuoted = count > 0 && how[0] != PLAIN;
     }
 
-    /** Whether values with a comma are quoted between tabs too, as Excel does. */
+    /** Sets whether TSV values that contain a comma are quoted, as in Excel's output. */
     void commasQuoted(boolean quoted) {
         commasQuoted = quoted;
     }
 
-    /** Whether {@code \"} is a quotation mark. */
+    /** Sets whether a backslash escapes a quote. */
     void backslash(boolean escapes) {
         backslash = escapes;
     }
@@ -96,12 +96,12 @@ final class RowSplitter {
         return backslash;
     }
 
-    /** How many values the row has. */
+    /** Returns the number of values in the row. */
     int count() {
         return count;
     }
 
-    /** How many values end before an index. */
+    /** Returns the number of values that end before an index. */
     int countUpTo(long index) {
         int whole = 0;
         while (whole < count && to[whole] < index) {
@@ -110,32 +110,32 @@ final class RowSplitter {
         return whole;
     }
 
-    /** Where the row ends, without its line end. */
+    /** Returns the end of the row, excluding its line terminator. */
     int end() {
         return end;
     }
 
-    /** Whether a value goes over several lines. */
+    /** Returns whether a value spans lines. */
     boolean hasSeveralLines() {
         return severalLines;
     }
 
-    /** Where the next row begins. */
+    /** Returns the start of the next row. */
     int next() {
         return next;
     }
 
-    /** What is wrong with the quotes of the row; empty if nothing. */
+    /** Returns the row's quoting error, or an empty string. */
     String wrong() {
         return wrong;
     }
 
-    /** Whether a value is in quotes. */
+    /** Returns whether a value is quoted. */
     boolean isQuoted(int index) {
         return how[index] != PLAIN;
     }
 
-    /** Whether a value has nothing but blanks. */
+    /** Returns whether a value contains only spaces and tabs. */
     boolean isBlank(byte[] bytes, int index) {
         for (int i = from[index]; i < to[index]; i++) {
             if (bytes[i] != ' ' && bytes[i] != '\t') {
@@ -274,7 +274,7 @@ final class RowSplitter {
         return b == '\n' || b == '\r' || (b == separator && separator != 0);
     }
 
-    /** Where the quotation mark stands that begins the value; -1 if none does. */
+    /** Returns the index of the value's opening quote, or -1. */
     private int openingQuote(byte[] bytes, int at, int limit) {
         int first = separator == '\t' ? at : afterBlanks(bytes, at, limit);
         return first < limit && bytes[first] == '"' ? first : -1;
@@ -288,7 +288,7 @@ final class RowSplitter {
         return after;
     }
 
-    /** Where the quotation mark stands that ends the value; {@link #MORE} or {@link #NOT_QUOTED}. */
+    /** Returns the index of the value's closing quote, {@link #MORE} or {@link #NOT_QUOTED}. */
     private int closingQuote(byte[] bytes, int open, int limit, boolean ended, Quotes quotes) {
         boolean tabs = separator == '\t';
         boolean lines = false;
@@ -351,8 +351,8 @@ final class RowSplitter {
     }
 
     /**
-     * Whether quotation marks around a value between tabs are no part of it: because the header has them too, or because the
-     * value holds what had to be quoted. Line ends don't prove that where every line for itself has all columns.
+     * Returns whether the quotes around a TSV value are syntax rather than text: the header is quoted too, or the value
+     * needs quoting. Line breaks are not evidence if each line has all columns by itself.
      */
     private boolean isQuotedInTabs(byte[] bytes, int open, int close, int after, int limit) {
         if (allQuoted) {
