@@ -20,7 +20,7 @@ final class BuiltIn {
         try (InputStream in = BuiltIn.class.getResourceAsStream(resource)) {
             if (in == null) {
                 throw new ModelFormatException("no built-in model: this parasift-classify was built without " + resource
-                        + " (load a model of your own)");
+                        + " (load your own model)");
             }
             return parser.read(in);
         } catch (IOException e) {

@@ -26,7 +26,7 @@ public final class ContextRows {
      */
     public ContextRows(Model model) {
         if (model.link() != Link.EITHER || !(model.scorer() instanceof TreeScorer tree)) {
-            throw new IllegalArgumentException("second trees are for news models of trees");
+            throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
         this.first = tree;

@@ -104,11 +104,13 @@ public final class Model {
         }
         if (recipe.weighting().idf() != knowledge.idf().isPresent()) {
             throw new IllegalArgumentException(
-                    recipe.weighting().idf() ? "the recipe wants idf" : "the recipe has no use for idf");
+                    recipe.weighting().idf()
+                            ? "the recipe requires idf weights"
+                            : "the recipe does not use idf weights");
         }
         if (link == Link.EITHER && (labels.size() != 2 || scorer.outputs() < 2)) {
-            throw new IllegalArgumentException(
-                    "link EITHER is for two scores or more of two labels, not " + scorer.outputs() + " of " + labels);
+            throw new IllegalArgumentException("link EITHER requires two labels and at least two scores, not "
+                    + scorer.outputs() + " of " + labels);
         }
         if (topic != null && (link != Link.EITHER || scorer.outputs() != SUBJECT || !(scorer instanceof TreeScorer))) {
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
@@ -460,7 +462,7 @@ public final class Model {
      */
     public Model with(RunSmoothing smoothing) {
         if (!(scorer instanceof TreeScorer tree)) {
-            throw new IllegalArgumentException("scores of neighbours are for models of trees");
+            throw new IllegalArgumentException("run smoothing requires a tree model");
         }
         return with(new TreeScorer(tree.trees(), Optional.of(smoothing), tree.second()), extras);
     }
@@ -479,7 +481,7 @@ public final class Model {
      */
     public Model withSecondTrees(Trees second) {
         if (!(scorer instanceof TreeScorer tree) || link != Link.EITHER) {
-            throw new IllegalArgumentException("second trees are for news models of trees");
+            throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second)), extras);
     }

@@ -91,7 +91,7 @@ public final class ModelFile {
      */
     public static Model read(Path file) throws IOException {
         if (Files.size(file) > Integer.MAX_VALUE - 64) {
-            throw new ModelFormatException(file + ": " + Files.size(file) + " bytes, a model has less than 2 GB");
+            throw new ModelFormatException(file + ": " + Files.size(file) + " bytes (expected less than 2 GB)");
         }
         try {
             return parse(Files.readAllBytes(file));
@@ -152,7 +152,7 @@ public final class ModelFile {
             throw new ModelFormatException("not a Parasift model: "
                     + (differs == bytes.length
                             ? "it ends after " + bytes.length + " bytes"
-                            : "byte " + differs + " is not as in every model"));
+                            : "byte " + differs + " does not match the file signature"));
         }
         if (bytes.length < MAGIC.length + 8) {
             throw new ModelFormatException("truncated: it ends after " + bytes.length + " bytes");
@@ -169,7 +169,7 @@ public final class ModelFile {
         int written = ByteBuffer.wrap(bytes).getInt(bytes.length - 4);
         if ((int) sum.getValue() != written) {
             throw new ModelFormatException("damaged or truncated: checksum " + Integer.toHexString((int) sum.getValue())
-                    + " of " + bytes.length + " bytes, " + Integer.toHexString(written) + " is written at their end");
+                    + " of " + bytes.length + " bytes, " + Integer.toHexString(written) + " is stored in the file");
         }
         return in;
     }

@@ -93,7 +93,7 @@ final class ModelSections {
                     optional(sections, "TEXT", WeightSections::readTextScores));
             boolean trees = sections.containsKey("TREE");
             if (trees == sections.containsKey("LINR")) {
-                throw new ModelFormatException("one of the sections LINR and TREE is needed, and only one");
+                throw new ModelFormatException("expected exactly one of the sections LINR and TREE");
             }
             Optional<RunSmoothing> smoothing = optional(
                     sections, "RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
@@ -153,7 +153,7 @@ final class ModelSections {
             }
             if (place <= at) {
                 throw new ModelFormatException("section '" + name + "' "
-                        + (place < 0 ? "is unknown to this version" : "stands twice or out of order"));
+                        + (place < 0 ? "is unknown to this version" : "is repeated or out of order"));
             }
             at = place;
             sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));

@@ -145,7 +145,7 @@ class DamagedModelFileTest {
         assertRefused(replace(bytes, "MANI", "XYZW"), "section 'XYZW' is unknown to this version");
         assertRefused(replace(bytes, "recipe 1", "recipe 2"), "recipe line 1: 'recipe 2' (expected 'recipe 1')");
         assertRefused(replace(bytes, "words orders", "swords rders"), "recipe line 3: 'swords rders=1,2' (expected");
-        assertRefused(replace(bytes, "LABL", "RECP"), "section 'RECP' stands twice or out of order");
+        assertRefused(replace(bytes, "LABL", "RECP"), "section 'RECP' is repeated or out of order");
     }
 
     @Test

@@ -219,7 +219,7 @@ class FormatsTest {
         Run run = Run.in(root, "", "clean", bomb);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
-                .contains("b.txt.gz: unpacks to more than 200 times its size")
+                .contains("b.txt.gz: decompresses to more than 200 times its size")
                 .hasLineCount(2);
         assertThat(Run.in(root, "", "clean", bomb, "--largest-ratio", "2000", "--largest-record", "1m")
                         .err())

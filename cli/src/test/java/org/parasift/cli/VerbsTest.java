@@ -92,7 +92,8 @@ class VerbsTest {
         assertThat(Files.readString(root.resolve("sites.metrics.json"))).contains("\"heldOut\" : \"site\"");
         Run without = Run.in(root, "", "train", "--held-out", "site", "-o", root.resolve("none.psm"));
         assertThat(without.code()).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(without.err()).contains("no site of any article (expected a column site, to hold out whole sites)");
+        assertThat(without.err())
+                .contains("no article has a site (expected a site column, which --held-out site requires)");
     }
 
     @Test

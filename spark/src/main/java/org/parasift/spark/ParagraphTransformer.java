@@ -42,9 +42,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     /** Creates a stage with a given id, as loading a saved pipeline does. */
     public ParagraphTransformer(String uid) {
         this.uid = uid;
-        this.inputCol = new Param<>(uid, "inputCol", "column with the text");
-        this.outputCol = new Param<>(uid, "outputCol", "column with the result");
-        this.model = new Param<>(uid, "model", "file of the model on the driver; empty for the built-in one");
+        this.inputCol = new Param<>(uid, "inputCol", "input column containing the text");
+        this.outputCol = new Param<>(uid, "outputCol", "output column for the result");
+        this.model =
+                new Param<>(uid, "model", "model file on the driver or any Hadoop path; empty for the built-in model");
         this.textOnly = new BooleanParam(uid, "textOnly", "whether to ignore the markup of web pages");
         this.bodyOnly =
                 new BooleanParam(uid, "bodyOnly", "whether to drop the headline, standfirst and captions of web pages");

@@ -61,7 +61,7 @@ record CalibrationChoice(
         List<Prediction> all = join(heldOut, -1);
         long fewest = fewest(all, labels);
         if (constant || heldOut.size() < 2 || fewest < FEWEST_FOR_PLATT) {
-            return none(heldOut, "too few rows to learn one from");
+            return none(heldOut, "too few rows to fit a calibration");
         }
         boolean many = all.size() >= ROWS_FOR_ISOTONIC && fewest >= FEWEST_FOR_ISOTONIC;
         Map<CalibrationMethod, List<List<Prediction>>> tried = new LinkedHashMap<>();
@@ -88,7 +88,7 @@ record CalibrationChoice(
         Optional<Calibration> fitted = fit(all, labels, best);
         return fitted.isPresent()
                 ? new CalibrationChoice(best, fitted.get(), tried.getOrDefault(best, heldOut), reason)
-                : none(heldOut, losses.isEmpty() ? "scores do not rise with a label" : reason);
+                : none(heldOut, losses.isEmpty() ? "scores do not correlate with a label" : reason);
     }
 
     private static CalibrationChoice none(List<List<Prediction>> heldOut, String reason) {

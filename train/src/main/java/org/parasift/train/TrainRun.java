@@ -132,7 +132,7 @@ public final class TrainRun {
         Split split(Corpus corpus) {
             if (bySite && corpus.examples().stream().allMatch(row -> row.site().isEmpty())) {
                 throw new InputException(
-                        corpus.file(), 0, "no site of any article", "a column site, to hold out whole sites");
+                        corpus.file(), 0, "no article has a site", "a site column, which --held-out site requires");
             }
             return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);
         }

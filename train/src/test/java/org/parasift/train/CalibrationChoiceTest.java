@@ -93,7 +93,7 @@ class CalibrationChoiceTest {
     void fewRowsTeachNothing() {
         CalibrationChoice few = choice(30, p -> p, CalibrationMethod.AUTO);
         assertThat(few.calibration()).isEqualTo(Calibration.NONE);
-        assertThat(few.text()).isEqualTo("none: too few rows to learn one from");
+        assertThat(few.text()).isEqualTo("none: too few rows to fit a calibration");
         assertThat(choice(300, p -> p * p, CalibrationMethod.AUTO).reason()).doesNotContain("isotonic");
         assertThat(CalibrationChoice.of(folds(4000, TWO, p -> p), TWO, CalibrationMethod.AUTO, true)
                         .calibration())
@@ -106,7 +106,7 @@ class CalibrationChoiceTest {
         CalibrationChoice none = choice(4000, p -> p * p, CalibrationMethod.NONE);
         assertThat(none.text()).isEqualTo("none: as wanted");
         CalibrationChoice falling = choice(4000, p -> 1 - p, CalibrationMethod.PLATT);
-        assertThat(falling.text()).isEqualTo("none: scores do not rise with a label");
+        assertThat(falling.text()).isEqualTo("none: scores do not correlate with a label");
         assertThat(falling.folds()).isEqualTo(folds(4000, TWO, p -> 1 - p));
     }
 

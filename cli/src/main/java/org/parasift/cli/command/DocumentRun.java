@@ -121,7 +121,7 @@ final class DocumentRun {
                     ? text.article().paragraphs().size()
                     : 0;
             String reason = document.id() + ": out of memory with " + Figures.count(paragraphs, "paragraph")
-                    + " (give the virtual machine more with PARASIFT_JAVA_OPTS=-Xmx8g)";
+                    + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
             return failed(document, reason, work);
         }
     }

@@ -26,10 +26,9 @@ import picocli.CommandLine.Option;
 /** Serves the labelling page. */
 @Command(
         name = "label",
-        header = "Label articles in your browser.",
-        description =
-                "Opens a local page for labelling paragraphs, and adapts the model as you go. Every label is saved"
-                        + " immediately. Run the same command again to resume.",
+        header = "Opens a labelling page in your browser.",
+        description = "The model is fine-tuned as you label. Every label is saved"
+                + " immediately. Run the same command again to resume.",
         footer = """
 
                 The most informative articles come first, and articles that the model was trained on come last. \

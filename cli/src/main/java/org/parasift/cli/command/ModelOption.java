@@ -87,15 +87,15 @@ public final class ModelOption {
     Model readNews(Console console) throws IOException {
         Model read = read(console);
         if (!Adaptation.isPossible(read)) {
-            throw new NoModelException(
-                    shown() + ": no model of news articles (expected the built-in one, or one of --preset news)");
+            throw new NoModelException(shown()
+                    + ": not a news model (expected the built-in model, a fine-tuned one, or one from --preset news)");
         }
         return read;
     }
 
     private Model readAsItIs(Console console, Loader loader) throws IOException {
         if (model == null && console.isTalkOnTerminal()) {
-            console.say("model     built-in (another one with -m)");
+            console.say("model     built-in (use -m to select another)");
         }
         if (model == null || isBuiltIn()) {
             return ParagraphClassifier.builtIn().model();
@@ -104,7 +104,7 @@ public final class ModelOption {
             return OutputOptions.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
         } catch (NoSuchFileException | FileNotFoundException e) {
             NoModelException none = new NoModelException(model + ": no such model ("
-                    + Suggestion.question(Suggestion.of(model)) + "run 'parasift train', or name another one with -m)");
+                    + Suggestion.question(Suggestion.of(model)) + "run 'parasift train', or select a model with -m)");
             none.initCause(e);
             throw none;
         } catch (IOException e) {

@@ -69,14 +69,14 @@ public final class OutputFiles implements AutoCloseable {
     private void recall() throws IOException {
         List<String> lines = Files.readAllLines(note, StandardCharsets.UTF_8);
         if (lines.size() != 3 + lengths.length || !lines.get(0).equals(HEAD)) {
-            throw new InputException(note.toString(), 0, "not what an interrupted run leaves", "no --resume");
+            throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
         if (!lines.get(1).equals(command)) {
             throw new InputException(
                     note.toString(),
                     0,
                     "left by a run with other inputs, options or model",
-                    "the same, or no --resume");
+                    "the same command, or omit --resume");
         }
         String[] counts = lines.get(2).split(" ", -1);
         records = Long.parseLong(counts[0]);

@@ -41,10 +41,10 @@ public final class Decompression {
         GZIP("", 0x1F, 0x8B),
         ZSTD("", 0x28, 0xB5, 0x2F, 0xFD),
         XZ("", 0xFD, '7', 'z', 'X', 'Z', 0),
-        BZIP2("bzip2; unpack it with bunzip2", 'B', 'Z', 'h'),
-        LZ4("lz4; unpack it with lz4 -d", 0x04, 0x22, 0x4D, 0x18),
-        LZMA("lzma; unpack it with unlzma", ']', 0, 0),
-        COMPRESS("compress; unpack it with gunzip", 0x1F, 0x9D);
+        BZIP2("bzip2; decompress it with bunzip2", 'B', 'Z', 'h'),
+        LZ4("lz4; decompress it with lz4 -d", 0x04, 0x22, 0x4D, 0x18),
+        LZMA("lzma; decompress it with unlzma", ']', 0, 0),
+        COMPRESS("compress; decompress it with gunzip", 0x1F, 0x9D);
 
         private final String unsupported;
 
@@ -175,7 +175,7 @@ public final class Decompression {
             }
             unpacked += Math.max(0, read);
             if (unpacked > HARMLESS && unpacked / largestRatio > packed.count()) {
-                throw new IOException("unpacks to more than " + largestRatio
+                throw new IOException("decompresses to more than " + largestRatio
                         + " times its size (possible decompression bomb; see --largest-ratio)");
             }
             return read;

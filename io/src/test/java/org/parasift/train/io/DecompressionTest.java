@@ -67,9 +67,9 @@ class DecompressionTest {
         assertThat(read(brotli(PAGE), "page.html.br")).isEqualTo(PAGE);
         assertThat(read(new byte[0], "empty.gz")).isEmpty();
         assertThatThrownBy(() -> read("BZh91AY&SY...".getBytes(StandardCharsets.US_ASCII), "x.bz2"))
-                .hasMessage("compressed with bzip2; unpack it with bunzip2");
+                .hasMessage("compressed with bzip2; decompress it with bunzip2");
         assertThatThrownBy(() -> read(new byte[] {']', 0, 0, 4, 0}, "x.lzma"))
-                .hasMessage("compressed with lzma; unpack it with unlzma");
+                .hasMessage("compressed with lzma; decompress it with unlzma");
         assertThat(read("BZh is a sound".getBytes(StandardCharsets.US_ASCII), "x"))
                 .hasSize(14);
     }
@@ -241,7 +241,7 @@ class DecompressionTest {
         for (byte[] bomb : new byte[][] {gzip(zeros), zstd(zeros), xz(zeros)}) {
             assertThatThrownBy(() -> read(bomb, "x"))
                     .hasMessage(
-                            "unpacks to more than 200 times its size (possible decompression bomb; see --largest-ratio)");
+                            "decompresses to more than 200 times its size (possible decompression bomb; see --largest-ratio)");
         }
     }
 

@@ -151,7 +151,7 @@ final class LabelledRows {
         }
         if (label.isEmpty() && sure != Sure.NO) {
             String expected = "a label in column " + quote(columns.label());
-            String hint = written.isEmpty() ? "" : "--na-is-label keeps NA and the like as labels";
+            String hint = written.isEmpty() ? "" : "--na-is-label treats values such as NA as labels";
             leaveOut(record, "no label", expected, hint);
             if (!inArticles) {
                 return false;

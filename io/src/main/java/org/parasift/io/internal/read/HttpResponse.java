@@ -45,7 +45,7 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
         int next = lineEnd(block, start);
         Matcher status = STATUS.matcher(line(block, start, next));
         if (!status.matches()) {
-            throw new IOException("no status (expected HTTP/1.1 200 or the like)");
+            throw new IOException("no status (expected a line such as HTTP/1.1 200)");
         }
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         while (next < block.length) {

@@ -67,7 +67,7 @@ final class WarcDocuments extends DocumentReader {
             if (document.isPresent()) {
                 if (document.get() instanceof Document.Text
                         && !record.field("WARC-Truncated").isEmpty()) {
-                    notices.add("a page that the crawler has cut off, read as far as it goes", address(record));
+                    notices.add("a page cut off by the crawler; the remaining part was read", address(record));
                 }
                 return document.get();
             }
@@ -95,7 +95,7 @@ final class WarcDocuments extends DocumentReader {
         Segments page = eldest.next();
         eldest.remove();
         held -= page.size();
-        return failed(address(page.first), "a page in segments, of which the last is missing");
+        return failed(address(page.first), "a segmented page without its last segment");
     }
 
     private String address(WarcRecords.Entry record) {
@@ -131,7 +131,7 @@ final class WarcDocuments extends DocumentReader {
         boolean whole = record.field("WARC-Segment-Total-Length").equals(String.valueOf(segments.block.size()));
         return whole
                 ? document(segments.first, segments.block.toByteArray())
-                : Optional.of(failed(address(segments.first), "a page in segments, of which one is missing"));
+                : Optional.of(failed(address(segments.first), "a segmented page with a missing segment"));
     }
 
     private Optional<Document> document(WarcRecords.Entry record, byte[] block) {

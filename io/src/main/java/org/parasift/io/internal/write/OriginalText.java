@@ -88,7 +88,7 @@ final class OriginalText {
         int end = record.path("cell").path(1).asInt();
         String separator = record.path("separator").asText();
         if (start < 0 || end < start || end > row.length() || separator.length() != 1) {
-            throw new MalformedDataException(0, "a row without a text where it should be");
+            throw new MalformedDataException(0, "a row without the expected text column");
         }
         String text = of(record, CleanedTable.unquote(row.substring(start, end)));
         return row.substring(0, start) + CleanedTable.quote(text, separator.charAt(0)) + row.substring(end);
@@ -97,7 +97,7 @@ final class OriginalText {
     /** Offset after the string that begins at {@code start}. */
     static int literalEnd(String line, int start) {
         if (start >= line.length() || line.charAt(start) != '"') {
-            throw new MalformedDataException(0, "a line without a text where it should be");
+            throw new MalformedDataException(0, "a line without the expected text field");
         }
         int end = start + 1;
         while (end < line.length() && line.charAt(end) != '"') {

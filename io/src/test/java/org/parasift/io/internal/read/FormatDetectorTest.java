@@ -67,7 +67,7 @@ class FormatDetectorTest {
                 "story;date␊The talks;3 => a file that may be a table (expected a text; see --from csv and --from"
                         + " text)",
                 "%PDF-1.7␊x => a PDF (expected text; save it with pdftotext)",
-                "PK␃␄␀a.txt => a ZIP archive (expected text; unpack it with unzip and pass the folder)",
+                "PK␃␄␀a.txt => a ZIP archive (expected text; extract it with unzip and pass the folder)",
             })
     void whatIsNotReadIsNamedWithTheWayOut(String content, String message) {
         byte[] head = content.replace('␊', '\n')

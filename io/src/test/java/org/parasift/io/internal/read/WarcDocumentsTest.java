@@ -106,7 +106,7 @@ class WarcDocumentsTest {
                 Arrays.copyOfRange(answer, 60, answer.length));
         assertThat(read(first, LAST, second)).containsExactly("last: The last page.", "u: " + TALKS);
         assertThat(read(first, LAST))
-                .containsExactly("last: The last page.", "u failed: a page in segments, of which the last is missing");
+                .containsExactly("last: The last page.", "u failed: a segmented page without its last segment");
     }
 
     @Test
@@ -118,7 +118,7 @@ class WarcDocumentsTest {
         try (WarcDocuments documents = open(new ByteArrayInputStream(concat(page, LAST)))) {
             assertThat(texts(documents)).containsExactly("http://a.example/: " + TALKS, "last: The last page.");
             assertThat(documents.notices.lines())
-                    .containsExactly("http://a.example/: a page that the crawler has cut off, read as far as it goes");
+                    .containsExactly("http://a.example/: a page cut off by the crawler; the remaining part was read");
         }
     }
 
