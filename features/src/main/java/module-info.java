@@ -1,8 +1,8 @@
-/** Turns tokens into features, by a recipe. Needs nothing but core. */
+/** Extracts features from tokenized text. Depends only on the core module. */
 module org.parasift.features {
     requires transitive org.parasift.core;
     requires static org.jspecify;
 
-    // The packages below this one are for its own use.
+    // Subpackages are internal.
     exports org.parasift.features;
 }

@@ -7,7 +7,7 @@ import org.parasift.features.text.ParagraphLayout;
 import org.parasift.features.text.ParagraphLayout.Ending;
 import org.parasift.features.text.Vocabulary;
 
-/** Scores the article on a page, and each of its paragraphs, by a {@link TextScorer}. */
+/** Applies a {@link TextScorer} to the open article and to each of its paragraphs. */
 final class ArticleScorer implements ArticleScores {
     /** Greater than the relative error of {@link Math#exp}, many times over. */
     private static final double ERROR = 1e-12;

@@ -5,8 +5,8 @@ import org.parasift.features.cohesion.LexicalCohesion;
 import org.parasift.features.text.ContentWords;
 
 /**
- * What a paragraph has in common with its article by content words, weighted by idf. Prose of another story shares few words,
- * and above all no rare ones, with paragraphs far away; and it uses names that nobody has introduced.
+ * Measures the idf-weighted overlap in content words between a paragraph and its article. Text from an unrelated
+ * article shares few rare words with distant paragraphs, and uses names that were never introduced.
  */
 final class CohesionColumns {
     static final List<Column> COLUMNS = List.of(

@@ -4,8 +4,10 @@ import java.util.Arrays;
 import org.parasift.features.hash.FeatureKeys;
 
 /**
- * A named number that every paragraph has. Trees read it as it is. A linear model gets flags: one for every limit that the
- * number is below, such as {@code shape:chars<40}; a column without limits is itself a flag, present when not zero.
+ * A dense feature: a named number that every paragraph has.
+ *
+ * <p>Tree models read the number. Linear models read one indicator for each limit that the number is below, such as {@code
+ * shape:chars<40}. A column without limits is itself an indicator, present when it is not zero.
  */
 public final class Column {
     private final String name;
@@ -44,7 +46,7 @@ public final class Column {
         return new Column(name, floats);
     }
 
-    /** The name, such as {@code shape:chars}. */
+    /** {@return the name, such as {@code shape:chars}} */
     public String name() {
         return name;
     }

@@ -8,8 +8,8 @@ import org.parasift.features.text.Vocabulary;
 import org.parasift.features.text.WordLists;
 
 /**
- * Counts of cue words by group: words with which sites speak of themselves, such as <i>subscribe</i> or <i>advertisement</i>.
- * Sites word such lines differently, but with the same vocabulary, so these columns help on new sites too.
+ * Counts boilerplate cue words, such as <i>subscribe</i> or <i>advertisement</i>, by group. Sites phrase boilerplate
+ * differently but share its vocabulary, so these features generalize to new sites.
  */
 final class CueColumns {
     private static final int GROUPS = WordLists.CUE_GROUPS.size();

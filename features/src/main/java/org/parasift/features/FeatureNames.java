@@ -4,20 +4,25 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Collects readable names of features by their keys, for training, reports and explanations. Owned by one thread. */
+/** Maps feature keys to readable names, for training, reports and explanations. Not thread-safe. */
 public final class FeatureNames {
     private final Map<Long, String> names = new HashMap<>();
 
-    /** No names. */
+    /** Creates an empty mapping. */
     public FeatureNames() {}
 
-    /** The name of a key; of one that was never extracted into these names {@code key:} and its hexadecimal digits. */
+    /**
+     * Looks up a name.
+     *
+     * @param key a feature key
+     * @return its name, or {@code key:} followed by the key in hexadecimal if it is unknown
+     */
     public String name(long key) {
         String name = names.get(key);
         return name == null ? "key:" + Long.toHexString(key) : name;
     }
 
-    /** All names by key, unmodifiable. */
+    /** {@return an unmodifiable view of all names by key} */
     public Map<Long, String> byKey() {
         return Collections.unmodifiableMap(names);
     }
@@ -25,6 +30,8 @@ public final class FeatureNames {
     /**
      * Adds a name.
      *
+     * @param key a feature key
+     * @param name its name
      * @throws FeatureCollisionException if another name has the same key
      */
     public void put(long key, String name) {

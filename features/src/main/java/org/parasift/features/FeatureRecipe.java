@@ -14,7 +14,7 @@ import org.parasift.features.FeatureFamily.WordGrams;
 import org.parasift.token.Tailoring;
 
 /**
- * Says what is extracted from a paragraph. Its text travels inside the model, so training and serving cannot differ:
+ * Specifies the features of a paragraph. The model stores it as text, so training and prediction cannot differ:
  *
  * <pre>
  * recipe 1
@@ -25,13 +25,20 @@ import org.parasift.token.Tailoring;
  * weighting tf=binary idf=no norm=none
  * </pre>
  *
- * {@link #parse} and {@link #toString} are inverse.
+ * {@link #parse} reads what {@link #toString} writes.
  *
- * @param tailorings of the tokenizer
- * @param families at least one, no kind twice
- * @param weighting of the bag families; columns are not weighted
+ * @param tailorings the tokenizer's tailorings
+ * @param families the feature families: at least one, and no kind twice
+ * @param weighting the weighting of sparse features; dense features are not weighted
  */
 public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {
+    /**
+     * Validates the families and copies the collections.
+     *
+     * @param tailorings the tokenizer's tailorings
+     * @param families the feature families
+     * @param weighting the weighting of sparse features
+     */
     public FeatureRecipe {
         EnumSet<Tailoring> sorted = EnumSet.noneOf(Tailoring.class);
         sorted.addAll(tailorings);
@@ -49,8 +56,11 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     }
 
     /**
-     * The usual recipe for paragraphs of articles: words and word pairs, shape, position, neighbours, repetition. The words
-     * are scaled to length 1, so that hundreds of them do not outweigh the few columns when there is little training data.
+     * Returns the default recipe for paragraphs of articles: unigrams, bigrams, shape, position, neighbours and
+     * repetition. The word features are L2-normalized so that they do not outweigh the few dense features on small
+     * training sets.
+     *
+     * @return the recipe
      */
     public static FeatureRecipe articles() {
         return new FeatureRecipe(
@@ -65,49 +75,65 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
                 Weighting.BINARY_L2);
     }
 
-    /** The usual recipe for texts that stand alone: words and word pairs. */
+    /** {@return the default recipe for standalone texts: word unigrams and bigrams} */
     public static FeatureRecipe texts() {
         return new FeatureRecipe(
                 EnumSet.noneOf(Tailoring.class), List.of(new WordGrams(Orders.of(1, 2))), Weighting.BINARY);
     }
 
     /**
-     * The inverse of {@link #toString()}.
+     * Parses the output of {@link #toString()}.
      *
-     * @throws IllegalArgumentException naming the line and what was expected
+     * @param text the recipe
+     * @return the parsed recipe
+     * @throws IllegalArgumentException if the text is malformed; the message names the line and what was expected
      */
     public static FeatureRecipe parse(String text) {
         RecipeParser.Parts parts = RecipeParser.parse(text);
         return new FeatureRecipe(parts.tailorings(), parts.families(), parts.weighting());
     }
 
-    /** The same with another weighting. */
+    /**
+     * Changes the weighting.
+     *
+     * @param other the new weighting
+     * @return a copy with that weighting
+     */
     public FeatureRecipe with(Weighting other) {
         return new FeatureRecipe(tailorings, families, other);
     }
 
     /**
-     * A recipe with the same tokens for whole articles, each as one text: single words by the logarithm of their count. The
-     * columns {@code text:…-whole} score an article so.
+     * Returns the recipe that the {@code text:…-whole} features apply to a whole article: unigrams with sublinear term
+     * frequency.
+     *
+     * @return a recipe with the same tokenizer
      */
     public FeatureRecipe ofWholeArticles() {
         return new FeatureRecipe(tailorings, List.of(new WordGrams(Orders.of(1))), Weighting.SUBLINEAR_L2);
     }
 
-    /** An extractor for this recipe that has learned nothing: every idf is taken for 1. */
+    /** {@return an extractor without learned data, for which every idf is 1} */
     public FeatureExtractor compile() {
         return compile(Knowledge.NONE);
     }
 
-    /** An extractor for this recipe with idf weights. */
+    /**
+     * Creates an extractor with idf weights.
+     *
+     * @param idf the inverse document frequencies
+     * @return the extractor
+     */
     public FeatureExtractor compile(Idf idf) {
         return compile(Knowledge.NONE.with(idf));
     }
 
     /**
-     * An extractor for this recipe with what its families have learned.
+     * Creates an extractor with learned data.
      *
-     * @throws IllegalArgumentException if a family needs knowledge that is missing
+     * @param knowledge the data that the families require
+     * @return the extractor
+     * @throws IllegalArgumentException if required data is missing
      */
     public FeatureExtractor compile(Knowledge knowledge) {
         return new FeatureExtractor(this, knowledge);

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.features.hash.KeyIndex;
 
 /**
- * The features of one paragraph: keys with values, in the order of their first occurrence. Reusable and owned by one
- * thread; it grows as needed and is never shrunk, so that a vector in use stops allocating.
+ * A sparse vector of feature keys and values, in order of first occurrence. Reusable and not thread-safe. Its buffers
+ * grow as needed and never shrink, so a reused vector stops allocating.
  */
 public final class FeatureVector {
     private int size;
@@ -30,27 +30,37 @@ public final class FeatureVector {
     private float[] columns = new float[0];
     private @Nullable Page page;
 
-    /** An empty vector. */
+    /** Creates an empty vector. */
     public FeatureVector() {}
 
-    /** The number of different features. */
+    /** {@return the number of distinct features} */
     public int size() {
         return size;
     }
 
-    /** The key of feature {@code i}. */
+    /**
+     * {@return the key of a feature}
+     *
+     * @param i the feature's index
+     */
     public long key(int i) {
         return keys[i];
     }
 
-    /** The value of feature {@code i}. */
+    /**
+     * {@return the value of a feature}
+     *
+     * @param i the feature's index
+     */
     public float value(int i) {
         return values[i];
     }
 
     /**
-     * Looks all features up at once, which is faster than one by one. Afterwards {@link #row} holds until the vector
-     * changes.
+     * Looks up all features in one batch, which is faster than one at a time. {@link #row} and {@link #note} are valid
+     * until the vector changes.
+     *
+     * @param table the table to search
      */
     public void find(KeyTable table) {
         KeyIndex index = table.index();
@@ -63,17 +73,27 @@ public final class FeatureVector {
         }
     }
 
-    /** One more than the row of feature {@code i} in the table of the last {@link #find}; 0 if it has none. */
+    /**
+     * Returns the result of the last {@link #find} for a feature.
+     *
+     * @param i the feature's index
+     * @return its row plus 1, or 0 if it was not found
+     */
     public int row(int i) {
         return Objects.requireNonNull(found).foundRow(entries[i]);
     }
 
-    /** The note of feature {@code i} in the table of the last {@link #find}; 0 if it has none. */
+    /**
+     * Returns the note that the last {@link #find} found for a feature.
+     *
+     * @param i the feature's index
+     * @return its note, or 0 if it has none
+     */
     public int note(int i) {
         return Objects.requireNonNull(found).foundNote(entries[i]);
     }
 
-    /** Forgets all features, keeps the memory. */
+    /** Removes all features and keeps the buffers. */
     public void clear() {
         found = null;
         base += size;

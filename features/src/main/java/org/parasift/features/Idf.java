@@ -1,9 +1,6 @@
 package org.parasift.features;
 
-/**
- * Inverse document frequencies of bag features: {@code ln((1 + n) / (1 + df)) + 1} for a feature that df of n training texts
- * have, 0 for one that none has. Immutable and thread-safe.
- */
+/** Inverse document frequencies of sparse features. Unknown features have weight 0. Immutable and thread-safe. */
 public final class Idf {
     private final long[] keys;
     private final float[] weights;
@@ -18,31 +15,44 @@ public final class Idf {
     }
 
     /**
-     * How exactly keys and weights are kept in a model file.
+     * The quantization of keys and weights in a model file.
      *
-     * @param keyBits how many high bits of a key are kept
-     * @param least the least weight
-     * @param step a weight is {@code least} and 0 to 255 steps; 0 if weights are kept as they are
+     * @param keyBits the number of high bits of each key that are stored
+     * @param least the smallest weight
+     * @param step a stored weight is {@code least} plus 0 to 255 steps; 0 if weights are not quantized
      */
     public record Steps(int keyBits, float least, float step) {
-        /** All bits of keys, and weights as they are. */
+        /** No quantization. */
         public static final Steps EXACT = new Steps(Long.SIZE, 0, 0);
 
-        /** The weight that is so many steps above the least. */
+        /**
+         * Decodes a weight.
+         *
+         * @param count a number of steps
+         * @return the weight that many steps above the smallest
+         */
         public float weight(int count) {
             return least + step * count;
         }
 
-        /** The number of steps that comes nearest to a weight. */
+        /**
+         * Encodes a weight.
+         *
+         * @param weight the weight
+         * @return the nearest number of steps
+         */
         public int count(float weight) {
             return step == 0 ? 0 : Math.round((weight - least) / step);
         }
     }
 
     /**
-     * Weights rounded to steps, so that they take little room.
+     * Creates quantized weights.
      *
-     * @param keys ascending without sign, zero below the bits that are kept
+     * @param keys in ascending unsigned order, with zeros below the stored bits
+     * @param weights one weight per key
+     * @param steps the quantization
+     * @return the rounded weights
      */
     public static Idf compact(long[] keys, float[] weights, Steps steps) {
         float[] rounded = new float[weights.length];
@@ -53,11 +63,12 @@ public final class Idf {
     }
 
     /**
-     * Weights from document frequencies.
+     * Computes {@code ln((1 + n) / (1 + df)) + 1} for each feature that occurs in df of n documents.
      *
-     * @param keys all features of the training texts, each once
-     * @param documentFrequencies in how many of the texts each occurs, at least 1
-     * @param documents the number of texts
+     * @param keys the distinct features of the training documents
+     * @param documentFrequencies the number of documents with each feature, at least 1
+     * @param documents the number of documents
+     * @return the weights
      */
     public static Idf learned(long[] keys, int[] documentFrequencies, int documents) {
         float[] weights = new float[keys.length];
@@ -71,7 +82,13 @@ public final class Idf {
         return of(keys, weights);
     }
 
-    /** Weights that were learned before; rows are sorted by key, without sign. */
+    /**
+     * Wraps existing weights.
+     *
+     * @param keys distinct keys, in any order
+     * @param weights one weight per key
+     * @return the weights, with rows in ascending unsigned key order
+     */
     public static Idf of(long[] keys, float[] weights) {
         if (keys.length != weights.length) {
             throw new IllegalArgumentException(keys.length + " keys, " + weights.length + " weights");
@@ -86,27 +103,35 @@ public final class Idf {
         return new Idf(sortedKeys, sortedWeights, Steps.EXACT);
     }
 
-    /** The number of features. */
+    /** {@return the number of features} */
     public int size() {
         return keys.length;
     }
 
-    /** The key of row {@code i}. */
+    /**
+     * {@return the key of a row}
+     *
+     * @param i the row
+     */
     public long key(int i) {
         return keys[i];
     }
 
-    /** The weight of row {@code i}, 0 of row -1. */
+    /**
+     * {@return the weight of a row, or 0 for row -1}
+     *
+     * @param i the row
+     */
     public float weight(int i) {
         return i < 0 ? 0 : weights[i];
     }
 
-    /** How exactly keys and weights are kept. */
+    /** {@return the quantization of keys and weights} */
     public Steps steps() {
         return steps;
     }
 
-    /** Finds the row of a key. */
+    /** {@return the table that maps keys to rows} */
     public KeyTable table() {
         return table;
     }

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.parasift.features.hash.KeyIndex;
 
 /**
- * Finds the row of a 64-bit key. Immutable and thread-safe. A key that is not in the table is mistaken for one that is with
- * a probability below 1e-9.
+ * Maps 64-bit keys to row numbers. Immutable and thread-safe. The probability of a false match for an absent key is
+ * below 1e-9.
  */
 public final class KeyTable {
     private final KeyIndex index;
@@ -15,28 +15,45 @@ public final class KeyTable {
     }
 
     /**
-     * A table in which the row of {@code keys[i]} is {@code i}.
+     * Creates a table in which the row of {@code keys[i]} is {@code i}.
      *
-     * @throws IllegalArgumentException if a key comes twice
+     * @param keys distinct keys
+     * @return the table
+     * @throws IllegalArgumentException if a key is repeated
      */
     public static KeyTable of(long[] keys) {
         return of(keys, Long.SIZE);
     }
 
-    /** The same of keys of which only so many high bits count; the others must be zero in {@code keys}. */
+    /**
+     * Creates a table that compares only the high bits of keys.
+     *
+     * @param keys distinct keys whose other bits are zero
+     * @param bits the number of significant high bits
+     * @return the table
+     */
     public static KeyTable of(long[] keys, int bits) {
         return of(keys, bits, new int[0]);
     }
 
     /**
-     * The same with a note for each key, a number stored beside it, not negative and of at most {@code 64 - bits} bits;
-     * without any, all are 0.
+     * Creates a table that stores a small number, its note, with each key.
+     *
+     * @param keys distinct keys whose other bits are zero
+     * @param bits the number of significant high bits
+     * @param notes one non-negative number of at most {@code 64 - bits} bits per key; if empty, all notes are 0
+     * @return the table
      */
     public static KeyTable of(long[] keys, int bits, int[] notes) {
         return new KeyTable(new KeyIndex(keys, bits, notes));
     }
 
-    /** The rows in ascending order of their keys, without sign; rows with equal keys in their old order. */
+    /**
+     * Sorts indices by key. The sort is stable.
+     *
+     * @param keys any keys
+     * @return their indices in ascending unsigned key order
+     */
     public static int[] order(long[] keys) {
         long[] sorted = new long[keys.length];
         boolean ascending = true;
@@ -68,17 +85,25 @@ public final class KeyTable {
         return order;
     }
 
-    /** A mask of the high bits of a key. */
+    /**
+     * {@return a mask of the high bits of a key}
+     *
+     * @param bits the number of bits
+     */
     public static long high(int bits) {
         return KeyIndex.high(bits);
     }
 
-    /** The number of keys. */
+    /** {@return the number of keys} */
     public int size() {
         return index.size();
     }
 
-    /** The row of a key, or -1. */
+    /**
+     * {@return the row of a key, or -1}
+     *
+     * @param key the key
+     */
     public int row(long key) {
         return index.row(key);
     }

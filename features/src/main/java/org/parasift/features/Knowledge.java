@@ -3,42 +3,62 @@ package org.parasift.features;
 import java.util.Optional;
 
 /**
- * What feature families have learned from other texts than the one at hand; part of a model beside the weights. What a
- * recipe does not ask for is left out.
+ * The data that feature families learn from training texts, stored in a model with its weights. Parts that the recipe
+ * does not require are empty.
  *
- * @param idf the weights of bag features, for recipes that multiply by idf
- * @param lexicon the idf and vector of words, for {@link FeatureFamily.Cohesion}, {@link FeatureFamily.Meaning} and
+ * @param idf the idf of sparse features, for tf-idf recipes
+ * @param lexicon the idf and vector of each word, for {@link FeatureFamily.Cohesion}, {@link FeatureFamily.Meaning} and
  *     {@link FeatureFamily.Passages}
- * @param memory lines that were seen elsewhere, for {@link FeatureFamily.SiteMemory}
- * @param scorer linear models of the words, for {@link FeatureFamily.TextScores}
+ * @param memory lines seen in other articles, for {@link FeatureFamily.SiteMemory}
+ * @param scorer linear text models, for {@link FeatureFamily.TextScores}
  */
 public record Knowledge(
         Optional<Idf> idf, Optional<Lexicon> lexicon, Optional<LineMemory> memory, Optional<TextScorer> scorer) {
-    /** Nothing learned. */
+    /** No learned data. */
     public static final Knowledge NONE =
             new Knowledge(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
 
-    /** The same with idf weights. */
+    /**
+     * {@return a copy with these idf weights}
+     *
+     * @param learned the weights
+     */
     public Knowledge with(Idf learned) {
         return new Knowledge(Optional.of(learned), lexicon, memory, scorer);
     }
 
-    /** The same with a lexicon. */
+    /**
+     * {@return a copy with this lexicon}
+     *
+     * @param learned the lexicon
+     */
     public Knowledge with(Lexicon learned) {
         return new Knowledge(idf, Optional.of(learned), memory, scorer);
     }
 
-    /** The same with a memory of lines. */
+    /**
+     * {@return a copy with this line memory}
+     *
+     * @param learned the memory
+     */
     public Knowledge with(LineMemory learned) {
         return new Knowledge(idf, lexicon, Optional.of(learned), scorer);
     }
 
-    /** The same with further lines in its memory. */
+    /**
+     * {@return a copy with more lines in its memory}
+     *
+     * @param more the lines to add
+     */
     public Knowledge adding(LineMemory more) {
         return with(memory.map(known -> known.with(more)).orElse(more));
     }
 
-    /** The same with text scores. */
+    /**
+     * {@return a copy with this text scorer}
+     *
+     * @param learned the scorer
+     */
     public Knowledge with(TextScorer learned) {
         return new Knowledge(idf, lexicon, memory, Optional.of(learned));
     }

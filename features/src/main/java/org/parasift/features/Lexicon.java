@@ -5,8 +5,8 @@ import org.parasift.features.cohesion.DotProducts;
 import org.parasift.features.text.WordTable;
 
 /**
- * What was learned of words from many articles: the idf and the embedding vector of each. Words are known by the hash of
- * their {@link Stems stem}. Immutable and thread-safe.
+ * The idf and embedding vector of each word, learned from a corpus. Words are identified by the hash of their {@link
+ * Stems stem}. Immutable and thread-safe.
  */
 public final class Lexicon {
     private final long[] keys;
@@ -33,13 +33,14 @@ public final class Lexicon {
     }
 
     /**
-     * A lexicon as it was learned; vectors are rounded to 8 bits per dimension and a scale per word.
+     * Creates a lexicon and quantizes its vectors to 8 bits per dimension, with one scale per word.
      *
-     * @param unknownIdf of words that are not in it
-     * @param keys of the words, see {@link Stems#key}, each once
-     * @param idf of each word
-     * @param vectors of each word, all of the same length; that of a paragraph is the sum over its words, so a word's
-     *     weight is in its length
+     * @param unknownIdf the idf of unknown words
+     * @param keys distinct word keys; see {@link Stems#key}
+     * @param idf the idf of each word
+     * @param vectors one vector per word, all of one dimension; a paragraph's vector is their sum, so the norm weights
+     *     a word
+     * @return the lexicon
      */
     public static Lexicon learned(float unknownIdf, long[] keys, float[] idf, float[][] vectors) {
         int dimensions = vectors.length == 0 ? 0 : vectors[0].length;
@@ -58,48 +59,80 @@ public final class Lexicon {
         return new Lexicon(dimensions, unknownIdf, keys.clone(), idf.clone(), scales, bytes);
     }
 
-    /** A lexicon as it was written. */
+    /**
+     * Restores a lexicon from quantized vectors.
+     *
+     * @param dimensions the dimension of the vectors
+     * @param unknownIdf the idf of unknown words
+     * @param keys distinct word keys
+     * @param idf the idf of each word
+     * @param scales the scale of each word's vector
+     * @param vectors the quantized vectors, one after another
+     * @return the lexicon
+     */
     public static Lexicon of(
             int dimensions, float unknownIdf, long[] keys, float[] idf, float[] scales, byte[] vectors) {
         return new Lexicon(dimensions, unknownIdf, keys.clone(), idf.clone(), scales.clone(), vectors.clone());
     }
 
-    /** The number of words. */
+    /** {@return the number of words} */
     public int size() {
         return keys.length;
     }
 
-    /** The length of the vectors; 0 if there are none. */
+    /** {@return the dimension of the vectors, or 0 if there are none} */
     public int dimensions() {
         return table.dimensions();
     }
 
-    /** The idf of words that are not in it. */
+    /** {@return the idf of unknown words} */
     public float unknownIdf() {
         return table.idf(-1);
     }
 
-    /** The key of word {@code row}. */
+    /**
+     * {@return the key of a word}
+     *
+     * @param row the word's row
+     */
     public long key(int row) {
         return keys[row];
     }
 
-    /** The idf of word {@code row}, or of unknown words for row -1. */
+    /**
+     * {@return the idf of a word}
+     *
+     * @param row the word's row, or -1 for an unknown word
+     */
     public float idf(int row) {
         return table.idf(row);
     }
 
-    /** What the bytes of word {@code row} are multiplied with. */
+    /**
+     * {@return the factor that converts a word's quantized vector to floats}
+     *
+     * @param row the word's row
+     */
     public float scale(int row) {
         return scales[row];
     }
 
-    /** A copy of the bytes of a word's vector. */
+    /**
+     * {@return a copy of a word's quantized vector}
+     *
+     * @param row the word's row
+     */
     public byte[] vector(int row) {
         return Arrays.copyOfRange(vectors, row * dimensions(), (row + 1) * dimensions());
     }
 
-    /** The dot product of two vectors of the same length, as all comparisons of meaning compute it. */
+    /**
+     * Computes a dot product exactly as the semantic features do.
+     *
+     * @param one a vector
+     * @param other a vector of the same dimension
+     * @return the dot product
+     */
     public static float dot(float[] one, float[] other) {
         return DotProducts.dot(one, other);
     }

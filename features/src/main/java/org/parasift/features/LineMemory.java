@@ -8,9 +8,10 @@ import org.parasift.features.text.LineCounts;
 import org.parasift.features.text.LineKeys;
 
 /**
- * Lines that were seen in other articles, and in how many of how many sites. A line is known by its words, numbers being all
- * the same; a template is a line in which all names are the same too. A line may be remembered of one site only. Immutable and
- * thread-safe.
+ * Counts the articles and sites in which lines have appeared. Immutable and thread-safe.
+ *
+ * <p>A line is identified by its words, with all numbers treated as equal. A template also treats all names as equal. A
+ * line can be stored for a single site.
  */
 public final class LineMemory {
     private final long[] keys;
@@ -32,37 +33,64 @@ public final class LineMemory {
     }
 
     /**
-     * A memory.
+     * Creates a memory.
      *
-     * @param keys of lines and templates, each once
-     * @param articles in how many articles each was seen
-     * @param sites of how many sites these are
+     * @param keys distinct keys of lines and templates
+     * @param articles the number of articles in which each appeared
+     * @param sites the number of sites in which each appeared
+     * @return the memory
      */
     public static LineMemory of(long[] keys, int[] articles, int[] sites) {
         return new LineMemory(keys.clone(), articles.clone(), sites.clone());
     }
 
-    /** The key of a paragraph as a line; 0 if it has no words. */
+    /**
+     * {@return the line key of a paragraph, or 0 if it has no words}
+     *
+     * @param page the open article
+     * @param paragraph the paragraph's index
+     */
     public static long lineKey(Page page, int paragraph) {
         return LineKeys.line(page.text(), paragraph);
     }
 
-    /** The key of a paragraph as a template; 0 if it has no words or very many. */
+    /**
+     * {@return the template key of a paragraph, or 0 if it has no words or too many}
+     *
+     * @param page the open article
+     * @param paragraph the paragraph's index
+     */
     public static long templateKey(Page page, int paragraph) {
         return LineKeys.template(page.text(), paragraph);
     }
 
-    /** The key of a site by its name, in any letter case; an empty name stands for sites that are not known. */
+    /**
+     * {@return the key of a site}
+     *
+     * @param site its name, in any letter case; empty for an unknown site
+     */
     public static long siteKey(String site) {
         return FeatureKeys.of("site:" + site.toLowerCase(Locale.ROOT));
     }
 
-    /** The key of a line that is remembered of one site only. */
+    /**
+     * {@return the key of a line that is stored for a single site}
+     *
+     * @param line the line key
+     * @param site the site key
+     */
     public static long lineKey(long line, long site) {
         return FeatureKeys.mix(line, site);
     }
 
-    /** In how many articles the line of a paragraph was seen, on all sites or on this one; 0 if it is not remembered. */
+    /**
+     * Looks up a paragraph's line, both across sites and on one site.
+     *
+     * @param page the open article
+     * @param paragraph the paragraph's index
+     * @param site the site key
+     * @return the number of articles with the line, or 0 if it is unknown
+     */
     public int articlesWith(Page page, int paragraph, long site) {
         long line = lineKey(page, paragraph);
         int row = counts.row(line);
@@ -70,7 +98,12 @@ public final class LineMemory {
         return row < 0 ? 0 : counts.articles(row);
     }
 
-    /** The same with further lines. Of one that both remember the greater counts stay, since the articles may be the same. */
+    /**
+     * Merges two memories. A line in both keeps the larger counts, since they may count the same articles.
+     *
+     * @param more the lines to add
+     * @return the merged memory
+     */
     public LineMemory with(LineMemory more) {
         int[] fresh = IntStream.range(0, more.size())
                 .filter(i -> counts.row(more.keys[i]) < 0)
@@ -88,22 +121,34 @@ public final class LineMemory {
         return new LineMemory(all, articles, sites);
     }
 
-    /** The number of lines and templates. */
+    /** {@return the number of lines and templates} */
     public int size() {
         return keys.length;
     }
 
-    /** The key of row {@code i}. */
+    /**
+     * {@return the key of a row}
+     *
+     * @param i the row
+     */
     public long key(int i) {
         return keys[i];
     }
 
-    /** In how many articles row {@code i} was seen. */
+    /**
+     * {@return the number of articles in which a row's line appeared}
+     *
+     * @param i the row
+     */
     public int articles(int i) {
         return counts.articles(i);
     }
 
-    /** Of how many sites these are. */
+    /**
+     * {@return the number of sites in which a row's line appeared}
+     *
+     * @param i the row
+     */
     public int sites(int i) {
         return counts.sites(i);
     }

@@ -3,7 +3,7 @@ package org.parasift.features;
 import java.util.List;
 import org.parasift.features.cohesion.SemanticCohesion;
 
-/** What a paragraph has in common with its article by meaning: cosines of learned vectors. */
+/** Measures the semantic similarity of a paragraph to its article, as cosines of learned vectors. */
 final class MeaningColumns {
     static final List<Column> COLUMNS = List.of(
             Column.number("meaning:rest", 0, 0.1, 0.2, 0.3, 0.5),

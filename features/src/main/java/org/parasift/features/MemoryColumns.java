@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.features.text.LineCounts;
 import org.parasift.features.text.LineKeys;
 
-/** Where else a paragraph, or one like it but for names and numbers, was seen; logarithms of counts. */
+/** Gives the log counts of other articles and sites that contain a paragraph's line or template. */
 final class MemoryColumns {
     static final List<Column> COLUMNS = List.of(
             Column.number("memory:line-articles", 0.1, 1, 1.5, 2.5, 4),

@@ -5,7 +5,7 @@ import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.ParagraphLayout;
 import org.parasift.features.text.ParagraphLayout.Ending;
 
-/** What the paragraphs before and after look like. */
+/** Describes the shape of the preceding and following paragraphs. */
 final class NeighbourColumns {
     static final List<Column> COLUMNS = List.of(
             Column.number("neighbours:before-chars", 1, 40, 80, 110, 240),

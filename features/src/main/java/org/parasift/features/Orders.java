@@ -4,21 +4,31 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The lengths n of the n-grams that are wanted, each 1 to {@value #MAX}; written {@code 1,2}.
+ * A set of n-gram lengths from 1 to {@value #MAX}, written as {@code 1,2}.
  *
- * @param mask bit {@code n - 1} is set if n-grams of length {@code n} are wanted; at least one is
+ * @param mask bit {@code n - 1} is set if the set contains {@code n}; at least one bit is set
  */
 public record Orders(int mask) {
-    /** The longest n-gram possible. */
+    /** The maximum n-gram length. */
     public static final int MAX = 8;
 
+    /**
+     * Validates the mask.
+     *
+     * @param mask the lengths, one bit each
+     */
     public Orders {
         if (mask < 1 || mask >= 1 << MAX) {
             throw new IllegalArgumentException("n-gram orders are 1 to " + MAX);
         }
     }
 
-    /** These lengths, in any order. */
+    /**
+     * Creates a set.
+     *
+     * @param lengths the n-gram lengths, in any order
+     * @return the set
+     */
     public static Orders of(int... lengths) {
         int mask = 0;
         for (int length : lengths) {
@@ -44,12 +54,16 @@ public record Orders(int mask) {
         return of(lengths);
     }
 
-    /** Whether n-grams of a length are wanted. */
+    /**
+     * {@return whether the set contains a length}
+     *
+     * @param length the n-gram length
+     */
     public boolean has(int length) {
         return (mask >>> (length - 1) & 1) != 0;
     }
 
-    /** The greatest length wanted. */
+    /** {@return the largest length in the set} */
     public int longest() {
         return 32 - Integer.numberOfLeadingZeros(mask);
     }

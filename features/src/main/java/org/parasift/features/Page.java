@@ -21,11 +21,10 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 
 /**
- * An article that is open for feature extraction: open it here, then extract the features of its paragraphs. Feature
- * families ask the page for what concerns the article as a whole; each such analysis is made when it is first asked for,
- * once an article.
+ * Holds an article during feature extraction. Open the article here, then extract the features of its paragraphs.
+ * Analyses of the whole article are computed on first use and cached until the next article is opened.
  *
- * <p>Reusable and owned by one thread; a page in use stops allocating.
+ * <p>Reusable and not thread-safe. A reused page stops allocating.
  */
 public final class Page {
     private static final int LAYOUT = 1;
@@ -59,10 +58,14 @@ public final class Page {
     private @Nullable LineCounts seenLines;
     private @Nullable ArticleScores scores;
 
-    /** An empty page. */
+    /** Creates an empty page. */
     public Page() {}
 
-    /** Opens an article that has been tokenized. Does nothing if it is the same object as last time. */
+    /**
+     * Opens a tokenized article. Does nothing if the same object is already open.
+     *
+     * @param tokenized the article
+     */
     public void open(TokenizedArticle tokenized) {
         if (!text.isOf(tokenized)) {
             text.read(tokenized);
@@ -70,51 +73,77 @@ public final class Page {
         }
     }
 
-    /** Opens an article. */
+    /**
+     * Opens an article.
+     *
+     * @param article the article
+     * @param tokenizer the tokenizer
+     */
     public void open(Article article, Tokenizer tokenizer) {
         text.read(article, tokenizer);
         made = 0;
     }
 
-    /** Opens a plain text as an article of one paragraph; blank text too is one. */
+    /**
+     * Opens a text as an article of one paragraph, even if it is blank.
+     *
+     * @param plain the text
+     * @param tokenizer the tokenizer
+     */
     public void open(String plain, Tokenizer tokenizer) {
         text.read(plain, tokenizer);
         made = 0;
     }
 
-    /** The same of chars in an array. */
+    /**
+     * Opens a range of characters as an article of one paragraph.
+     *
+     * @param chars the characters
+     * @param from the start index
+     * @param to the end index, exclusive
+     * @param tokenizer the tokenizer
+     */
     public void open(char[] chars, int from, int to, Tokenizer tokenizer) {
         text.read(chars, from, to, tokenizer);
         made = 0;
     }
 
-    /** The number of paragraphs. */
+    /** {@return the number of paragraphs} */
     public int paragraphs() {
         return text.paragraphs();
     }
 
-    /** The number of chars of a paragraph. */
+    /**
+     * {@return the length of a paragraph in chars}
+     *
+     * @param paragraph the paragraph's index
+     */
     public int length(int paragraph) {
         return text.length(paragraph);
     }
 
     /**
-     * Finds what each paragraph has in common with the story by content words; an extractor must have read the page.
+     * Measures the overlap in content words between each paragraph and the story. An extractor must have read the page
+     * first.
      *
-     * @param story for each paragraph whether it is surely part of the story
-     * @param shares room for the share of each paragraph's words, weighted by idf, that others of the story have
-     * @param missing room for the idf of those that none has
+     * @param story whether each paragraph is confidently part of the story
+     * @param shares receives the idf-weighted fraction of each paragraph's words that other story paragraphs contain
+     * @param missing receives the idf of the words that none of them contains
      */
     public void compareWithStory(boolean[] story, float[] shares, float[] missing) {
         storyCohesion.find(contentWords(), paragraphs(), story, shares, missing);
     }
 
-    /** Writes for each paragraph how many others are short lines of the same shape, such as the dates of a timeline. */
+    /**
+     * Counts, for each paragraph, the other short lines of the same shape, such as the dates of a timeline.
+     *
+     * @param into receives one count per paragraph
+     */
     public void countLinesOfOneShape(float[] into) {
         lineShapes.count(text, into);
     }
 
-    /** The chars of the whole article; there may be others behind them. To be read only. */
+    /** {@return the article's characters, in a buffer that may be longer and must not be modified} */
     public char[] chars() {
         return text.chars();
     }

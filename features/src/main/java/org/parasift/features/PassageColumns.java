@@ -4,7 +4,9 @@ import java.util.List;
 import org.parasift.features.cohesion.OutlierPassages;
 import org.parasift.features.cohesion.PassageCohesion;
 
-/** The passage of one to four paragraphs around a paragraph that has least in common with the rest of its article. */
+/**
+ * Describes the passage of one to four paragraphs around a paragraph that is least similar to the rest of the article.
+ */
 final class PassageColumns {
     static final List<Column> COLUMNS = List.of(
             Column.number("passage:words", -3, -2, -1, 0),

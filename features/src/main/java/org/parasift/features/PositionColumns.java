@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.ParagraphLayout;
 
-/** Where a paragraph stands in its article: counted in paragraphs, in words and in prose, and in its block. */
+/** Gives a paragraph's position in its article (by paragraphs, words and prose) and in its block. */
 final class PositionColumns {
     /** How far paragraphs of the same block are counted in either direction. */
     private static final int FAR = 20;

@@ -4,7 +4,7 @@ import java.util.List;
 import org.parasift.features.cohesion.DuplicateText;
 import org.parasift.features.cohesion.ParagraphOverlap;
 
-/** How much of a paragraph stands in others too: the whole line, three words in a row, or the same content words. */
+/** Measures how much of a paragraph is repeated elsewhere: the whole line, its trigrams or its content words. */
 final class RepetitionColumns {
     static final List<Column> COLUMNS = List.of(
             Column.flag("repetition:equal"),

@@ -3,7 +3,7 @@ package org.parasift.features;
 import java.util.List;
 import org.parasift.features.text.ParagraphLayout;
 
-/** The run of headlines that a headline stands in: lists of links to other articles are runs, often at the end. */
+/** Describes the run of consecutive headlines around a paragraph. Lists of links to other articles form such runs. */
 final class RunColumns {
     /** How far headlines of a run are counted in either direction. */
     private static final int FAR = 40;

@@ -9,7 +9,7 @@ import org.parasift.features.text.ParagraphLayout.Beginning;
 import org.parasift.features.text.ParagraphLayout.Ending;
 import org.parasift.features.text.ShapeCounter;
 
-/** What a paragraph looks like: its length, beginning, ending, and the kinds of words and marks in it. */
+/** Describes a paragraph's shape: its length, start, end, word types and punctuation. */
 final class ShapeColumns {
     private static final Beginning[] BEGINNINGS = Beginning.values();
     private static final Ending[] ENDINGS = Ending.values();

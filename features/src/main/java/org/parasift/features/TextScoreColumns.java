@@ -3,7 +3,7 @@ package org.parasift.features;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What text scores say of a paragraph, of the article it stands in and of the paragraphs around it. */
+/** Gives the text scores of a paragraph, its neighbours and its article. */
 final class TextScoreColumns {
     /** In place of the score of a paragraph before the first or after the last. */
     private static final float NO_NEIGHBOUR = -0.5f;

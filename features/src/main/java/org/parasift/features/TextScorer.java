@@ -3,21 +3,25 @@ package org.parasift.features;
 import java.util.List;
 import java.util.Optional;
 
-/** Linear models that score a text by its words alone; their scores become columns. Immutable and thread-safe. */
+/** Scores a text with linear models over its words. The scores become dense features. Immutable and thread-safe. */
 public interface TextScorer {
-    /** The names of the scores. */
+    /** {@return the names of the scores} */
     List<String> names();
 
-    /** The table in which it looks features up, if there is one: those of an article are then looked up all together. */
+    /**
+     * {@return the scorer's feature table, if it has one, which allows an article's features to be looked up in one
+     * batch}
+     */
     default Optional<KeyTable> table() {
         return Optional.empty();
     }
 
     /**
-     * Writes a score for each name.
+     * Computes all scores.
      *
-     * @param bag the weighted features of a paragraph in the recipe's bag families, or those of a whole article by
-     *     {@link FeatureRecipe#ofWholeArticles}
+     * @param bag the weighted sparse features of a paragraph, or those of an article by {@link
+     *     FeatureRecipe#ofWholeArticles}
+     * @param into receives one score per name
      */
     void score(FeatureVector bag, double[] into);
 }

@@ -3,33 +3,33 @@ package org.parasift.features;
 import java.util.Locale;
 
 /**
- * How the count of a bag feature becomes its value: tf, idf and normalisation.
+ * Converts the counts of sparse features to values.
  *
- * @param tf what a count becomes
- * @param idf whether it is multiplied by the feature's inverse document frequency, see {@link Idf}
- * @param l2 whether all values of a paragraph are then scaled to length 1
+ * @param tf the term frequency function
+ * @param idf whether to multiply by the {@linkplain Idf inverse document frequency}
+ * @param l2 whether to L2-normalize each paragraph's vector
  */
 public record Weighting(Tf tf, boolean idf, boolean l2) {
-    /** What a count becomes. */
+    /** A term frequency function. */
     public enum Tf {
-        /** 1. */
+        /** Always 1. */
         BINARY,
-        /** The count itself. */
+        /** The raw count. */
         COUNT,
         /** {@code 1 + ln(count)}. */
         SUBLINEAR
     }
 
-    /** Every feature that occurs counts 1. */
+    /** Binary features. */
     public static final Weighting BINARY = new Weighting(Tf.BINARY, false, false);
 
-    /** The same, scaled to length 1. */
+    /** Binary features, L2-normalized. */
     public static final Weighting BINARY_L2 = new Weighting(Tf.BINARY, false, true);
 
-    /** Sublinear counts, idf, length 1: the usual choice for long texts. */
+    /** Sublinear tf-idf, L2-normalized: the usual choice for long texts. */
     public static final Weighting TFIDF = new Weighting(Tf.SUBLINEAR, true, true);
 
-    /** Sublinear counts, length 1: a word that runs through a long text does not drown the others. */
+    /** Sublinear term frequency without idf, L2-normalized. */
     public static final Weighting SUBLINEAR_L2 = new Weighting(Tf.SUBLINEAR, false, true);
 
     /** The line of the recipe. */

@@ -10,7 +10,7 @@ import org.parasift.token.Tokens;
  * A fast way to count words and pairs of words and to look them up: it gives the same features in the same order as
  * {@link FeatureFamily.WordGrams#count}. Every different word is looked up once an article, and the pairs of a paragraph all
  * together. A pair can stand twice in a paragraph only if its first word does, so it is looked for among those that begin
- * with the same word. Reusable, of one thread.
+ * with the same word. Reusable and not thread-safe.
  */
 final class WordGramCounter {
     /** Longer paragraphs cannot be counted here: the search for equal pairs would take the square of their length. */

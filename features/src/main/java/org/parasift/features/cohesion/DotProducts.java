@@ -2,8 +2,8 @@ package org.parasift.features.cohesion;
 
 /**
  * The dot products of the paragraph vectors of an article with each other and with the sum of all prose. Each two are
- * multiplied once; products of sums of vectors are sums of these products, so that no vectors need to be added. Reusable, of
- * one thread.
+ * multiplied once; products of sums of vectors are sums of these products, so that no vectors need to be added. Reusable and not
+ * thread-safe.
  */
 public final class DotProducts {
     /** In articles of so many paragraphs, or fewer, all are multiplied with each other. */

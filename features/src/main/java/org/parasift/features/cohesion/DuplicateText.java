@@ -10,8 +10,8 @@ import org.parasift.features.text.Vocabulary;
 import org.parasift.token.Tokens;
 
 /**
- * Text that stands in more than one paragraph of an article: whole lines (a repeated title, say), their first and last
- * words, three words in a row, or the same content words in any order. Reusable, of one thread.
+ * Finds text that appears in several paragraphs of an article: whole lines such as a repeated title, their first and
+ * last words, trigrams, or the same content words in any order. Reusable and not thread-safe.
  */
 public final class DuplicateText {
     /** How many words make up a beginning or an ending. */

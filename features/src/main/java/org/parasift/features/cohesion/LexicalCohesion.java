@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.parasift.features.text.ContentWords;
 
 /**
- * How much each paragraph has in common with the rest of its article by content words: the share of them, weighted by idf,
- * that occurs elsewhere too. Prose that belongs to another story shares few. Reusable, of one thread.
+ * Computes the idf-weighted fraction of each paragraph's content words that also appear elsewhere in the article. It is
+ * low for text from an unrelated article. Reusable and not thread-safe.
  */
 public final class LexicalCohesion {
     /** What is taken for the share of a paragraph without content words, and of an article without prose. */

@@ -2,7 +2,7 @@ package org.parasift.features.cohesion;
 
 import java.util.Arrays;
 
-/** The three greatest cosines of each paragraph with others. Reusable, of one thread. */
+/** The three greatest cosines of each paragraph with others. Reusable and not thread-safe. */
 public final class NearestParagraphs {
     /** In place of the cosines of a paragraph that is compared with none. */
     private static final float NONE = 0.2f;

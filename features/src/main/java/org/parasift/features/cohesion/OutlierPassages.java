@@ -4,7 +4,7 @@ import org.parasift.features.text.ContentWords;
 
 /**
  * The passage around each paragraph that is the lowest outlier in some value. Passages of one to four paragraphs are
- * measured against the article's others of the same length: in standard deviations from their mean. Reusable, of one thread.
+ * measured against the article's others of the same length: in standard deviations from their mean. Reusable and not thread-safe.
  */
 public final class OutlierPassages {
     /** How many paragraphs the longest passage has. */

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * How much of each paragraph stands in one earlier or one later paragraph too. A paragraph is a set of numbered items, such
- * as words or trigrams, with weights. Reusable, of one thread.
+ * as words or trigrams, with weights. Reusable and not thread-safe.
  *
  * <p>Every item has a list of the paragraphs it occurs in; of an item that occurs in very many only the
  * {@value #LOOK_BACK} latest are looked at, so that the work grows with the number of items whatever the article.

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.parasift.features.text.ContentWords;
 
 /**
- * The passage of one to four paragraphs around each paragraph that has least in common with the rest of its article, once
- * by content words and once by meaning. Prose of another story comes in such passages: its paragraphs have something in
- * common with each other, so that none of them alone is far from everything. Reusable, of one thread.
+ * Finds the passage of one to four paragraphs around each paragraph that is least similar to the rest of the article,
+ * both lexically and semantically. Paragraphs from an unrelated article resemble each other, so only the passage as a
+ * whole is an outlier. Reusable and not thread-safe.
  */
 public final class PassageCohesion {
     private static final int LONGEST = OutlierPassages.LONGEST;

@@ -5,8 +5,8 @@ import org.parasift.features.text.ContentWords;
 import org.parasift.features.text.WordTable;
 
 /**
- * How much each paragraph has in common with the rest of its article by meaning: cosines of paragraph vectors, each the sum
- * of the vectors of its content words. Reusable, of one thread.
+ * Computes the cosine similarity of each paragraph to the rest of its article. A paragraph's vector is the sum of its
+ * content words' vectors. Reusable and not thread-safe.
  */
 public final class SemanticCohesion {
     /** Each paragraph is compared with at most so many prose paragraphs, evenly spread over the article. */

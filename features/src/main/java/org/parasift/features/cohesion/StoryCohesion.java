@@ -4,9 +4,9 @@ import java.util.Arrays;
 import org.parasift.features.text.ContentWords;
 
 /**
- * What each paragraph has in common with those that are known to be the story. Of a whole page most text is not, so that
- * words shared with the page say little, but its own headline shares its rare words with the story, and that of another one
- * does not. Reusable, of one thread.
+ * Compares each paragraph with the paragraphs known to be the story. On a whole page most text is boilerplate, so
+ * overlap with the page says little, but the story's headline shares rare words with the story and a teaser does not.
+ * Reusable and not thread-safe.
  */
 public final class StoryCohesion {
     private int[] stories = new int[512];

@@ -8,7 +8,7 @@ import org.parasift.features.text.WordTable;
 
 /**
  * The vectors of an article's content words. They are fetched all together and converted to floats once, for words recur;
- * the compiler vectorises the addition of floats, not that of bytes. Reusable, of one thread.
+ * the compiler vectorises the addition of floats, not that of bytes. Reusable and not thread-safe.
  */
 final class WordVectors {
     /** The vectors of so many words are kept, so that memory stays small; those of further words are converted each time. */

@@ -1,9 +1,9 @@
 /**
- * What the paragraphs of an article have in common with each other; not part of the API. In the order of reading:
- * {@link org.parasift.features.cohesion.DuplicateText} finds text that stands there twice,
- * {@link org.parasift.features.cohesion.LexicalCohesion} compares paragraphs by their words,
- * {@link org.parasift.features.cohesion.SemanticCohesion} by learned vectors of words, and
- * {@link org.parasift.features.cohesion.PassageCohesion} does both for several paragraphs together.
+ * Measures the similarity between an article's paragraphs. Not part of the API.
+ * {@link org.parasift.features.cohesion.DuplicateText} finds repeated text,
+ * {@link org.parasift.features.cohesion.LexicalCohesion} compares words,
+ * {@link org.parasift.features.cohesion.SemanticCohesion} compares learned word vectors, and
+ * {@link org.parasift.features.cohesion.PassageCohesion} does both for runs of paragraphs.
  */
 @NullMarked
 package org.parasift.features.cohesion;

@@ -1,6 +1,6 @@
 package org.parasift.features.text;
 
-/** What {@link Character} says of a char, without its tables where the char is ASCII. */
+/** Provides {@link Character} predicates with a fast path for ASCII. */
 public final class Chars {
     private Chars() {}
 

@@ -10,7 +10,7 @@ import org.parasift.token.Tokens;
  * The content words of an article by their {@link Stemmer stems}: which paragraphs have which, and where else each occurs.
  *
  * <p>Every different word gets a number, counted from 0. A list holds the different words of the first paragraph, then
- * those of the second, and so on; a <em>place</em> is a place in that list. Reusable, of one thread.
+ * those of the second, and so on; a <em>place</em> is a place in that list. Reusable and not thread-safe.
  */
 public final class ContentWords {
     /** Prose has at least so many words, and ends as a sentence does. */

@@ -2,7 +2,7 @@ package org.parasift.features.text;
 
 import org.parasift.features.hash.KeyIndex;
 
-/** In how many articles, of how many sites, lines and templates were seen. Immutable and thread-safe. */
+/** Stores the number of articles and sites in which each line and template appeared. Immutable and thread-safe. */
 public final class LineCounts {
     private final KeyIndex index;
     private final int[] articles;

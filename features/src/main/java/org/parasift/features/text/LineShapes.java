@@ -5,8 +5,8 @@ import org.parasift.features.hash.DistinctKeys;
 import org.parasift.features.hash.FeatureKeys;
 
 /**
- * How many lines of an article look alike but for their words and numbers, as the dates of a timeline do, the names of a
- * list, or the links of a menu. Only short lines count. Reusable, of one thread.
+ * Counts the short lines of an article that have the same shape apart from their words and numbers, such as timeline
+ * dates, list entries or menu links. Reusable and not thread-safe.
  */
 public final class LineShapes {
     private static final int LONGEST = 60;

@@ -4,10 +4,9 @@ import java.util.Arrays;
 import org.parasift.token.TokenKind;
 
 /**
- * Names that an article uses without having introduced them. Whoever is new to a story is introduced in full (<i>Hazem
- * Atallah, a retired officer</i>) and called by the surname after that; a surname alone that nobody has introduced, above
- * all one that speaks, was introduced in another story. Names known to all stand alone as well, so how rare a name is
- * counts. Reusable, of one thread.
+ * Finds names that an article uses without introducing them. News gives a person's full name first and the surname
+ * afterwards, so a bare surname, especially a speaker's, suggests text from another story. Famous names also appear
+ * alone, so rare names count more. Reusable and not thread-safe.
  */
 public final class NameIntroductions {
     /** How many numbers {@link #fill} writes. */

@@ -2,7 +2,7 @@ package org.parasift.features.text;
 
 /**
  * The layout of an article: how each paragraph begins and ends, how long it is, and whether it looks like a headline.
- * Reusable, of one thread.
+ * Reusable and not thread-safe.
  */
 public final class ParagraphLayout {
     public enum Ending {

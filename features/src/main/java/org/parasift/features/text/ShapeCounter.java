@@ -6,7 +6,7 @@ import org.parasift.token.Tokens;
 
 /**
  * Counts the chars, words and marks that make up the look of a paragraph: one pass over its chars, one over its words.
- * Reusable, of one thread; the fields are those of the paragraph read last.
+ * Reusable and not thread-safe; the fields are those of the paragraph read last.
  */
 public final class ShapeCounter {
     /** A colon that ends a label such as {@code PHOTO CREDIT:} stands within so many chars. */

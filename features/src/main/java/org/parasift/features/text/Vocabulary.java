@@ -6,7 +6,7 @@ import org.parasift.token.Tokens;
 
 /**
  * The different words of an article, numbered from 0 in the order of their first occurrence. They are fewer than half as
- * many as tokens, so what depends on the word alone is found once for each of them. Reusable, of one thread.
+ * many as tokens, so what depends on the word alone is found once for each of them. Reusable and not thread-safe.
  */
 public final class Vocabulary {
     private final DistinctKeys distinct = new DistinctKeys();

@@ -4,10 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.hash.KeyIndex;
 
-/**
- * What was learned of words: the idf and the vector of each. Words are known by their {@link Stemmer stem}. Immutable and
- * thread-safe.
- */
+/** Stores the learned idf and vector of each word, by {@link Stemmer stem}. Immutable and thread-safe. */
 public final class WordTable {
     /** How many vectors are kept as floats: those of two in three words that an article has, in 0.5 MB. */
     private static final int READY = 2048;
