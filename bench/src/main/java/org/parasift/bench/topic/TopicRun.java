@@ -146,6 +146,7 @@ public final class TopicRun {
         for (TopicLabel label : TopicLabel.values()) {
             rows.add(row(classify(older, row -> known.get(row.article().id()) == label), OLDER, label.text()));
         }
+        rows.add(row(classify(older, row -> !known.containsKey(row.article().id())), OLDER, "no label"));
         String text = "Articles with their boilerplate and without a title field. The labels of `" + RECENT
                 + "` count borderline stories as geopolitics, and some of its articles are in the training pool. The articles of `"
                 + OLDER + "` are held out, but their sites are not.";

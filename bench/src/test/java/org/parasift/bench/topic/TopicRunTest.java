@@ -1,0 +1,80 @@
+package org.parasift.bench.topic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
+import org.parasift.bench.report.TableValue;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.topic.TopicArticle;
+import org.parasift.train.topic.TopicData;
+import org.parasift.train.topic.TopicLabel;
+import org.parasift.train.topic.TopicTraining;
+
+class TopicRunTest {
+    private static final String WAR = "The rebels and the militia broke the ceasefire that was agreed in the spring.";
+    private static final String SPORT = "The striker and the goalkeeper won the league for the first time in a decade.";
+    private static final String UNKNOWN = "It was not clear on that day what would be done about the matter.";
+
+    @TempDir
+    Path data;
+
+    @Test
+    void countsDroppedReviewedAndKeptArticlesByLabel() throws IOException {
+        Files.createDirectory(data.resolve("topics"));
+        Files.write(
+                data.resolve(TopicData.DEVELOPMENT),
+                List.of(
+                        json("geopolitics", WAR),
+                        json("geopolitics", SPORT),
+                        json("borderline", UNKNOWN),
+                        json("other", SPORT)));
+        String header = "article,paragraph,label,subject,text\n";
+        Files.writeString(
+                data.resolve(TopicRun.RECENT),
+                header + "a,0,on-topic,geopolitics," + WAR + "\nb,0,on-topic,other," + SPORT + "\n");
+        Files.writeString(data.resolve(TopicRun.OLDER), header + "c,0,on-topic,," + SPORT + "\n");
+        Files.writeString(data.resolve("subjects.csv"), "article,subject\nc,geopolitics\n");
+        Files.writeString(data.resolve(TopicData.LABELS), "article,subject\nc,mixed\n");
+
+        ScoreReport report = new TopicRun(model()).run(data, data);
+
+        assertThat(rows(report.tables().get(0)))
+                .containsExactly("geopolitics 2 1 0 1", "borderline 1 0 1 0", "other 1 1 0 0");
+        assertThat(rows(report.tables().get(3)))
+                .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
+        assertThat(report.finding()).contains("1 of 1 off-topic articles and 1 of 2 geopolitics");
+    }
+
+    private static Model model() {
+        List<TopicArticle> both = List.of(
+                new TopicArticle("g", "", "", "", WAR, TopicLabel.GEOPOLITICS, 10),
+                new TopicArticle("o", "", "", "", SPORT, TopicLabel.OTHER, 10));
+        List<TopicArticle> articles =
+                Collections.nCopies(20, both).stream().flatMap(List::stream).toList();
+        return ParagraphClassifier.builtIn().model().withTopicModel(TopicTraining.fit(articles, 1));
+    }
+
+    private static String json(String topic, String text) {
+        return "{\"id\":\"x\",\"kind\":\"news\",\"topic\":\"" + topic + "\",\"text\":\"" + text + "\"}";
+    }
+
+    /** Returns each row without its last column, the fraction. */
+    private static Stream<String> rows(Table table) {
+        return table.rows().stream()
+                .map(row -> String.join(
+                        " ",
+                        row.subList(0, row.size() - 1).stream()
+                                .map(TableValue::text)
+                                .toList()));
+    }
+}
