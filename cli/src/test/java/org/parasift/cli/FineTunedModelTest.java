@@ -32,6 +32,16 @@ class FineTunedModelTest {
         return run;
     }
 
+    private static Path labelled() throws IOException {
+        StringBuilder rows = new StringBuilder("article,paragraph,label,text\n");
+        for (int i = 0; i < 30; i++) {
+            rows.append("a%d,0,on-topic,Round %d of the ceasefire talks between Iran and Iraq ended on day %d.\n"
+                    .formatted(i, i, 2 * i));
+            rows.append("a%d,1,spam,Subscribe to newsletter %d\n".formatted(i, i));
+        }
+        return Files.writeString(root.resolve("labelled.csv"), rows);
+    }
+
     @Test
     void trainPrintsAllCandidatesAndRecordsTheTribuoTrainer() throws IOException {
         assertThat(training.out())
@@ -56,7 +66,7 @@ class FineTunedModelTest {
     }
 
     @Test
-    void everyCommandAcceptsTheModel() {
+    void everyCommandAcceptsTheModel() throws IOException {
         assertThat(run("classify", ARTICLE, "-m", model).out()).contains("DROP", "KEEP");
         assertThat(run("clean", ARTICLE, "-m", model, "--any-subject").out())
                 .isEqualTo(run("clean", ARTICLE).out());
@@ -66,6 +76,9 @@ class FineTunedModelTest {
         assertThat(run("inspect", model).out()).contains("fine-tuning  ", "strongest for spam");
         assertThat(run("evaluate", Run.SEEDS, "-m", model).out()).contains("trained on");
         run("compare", "built-in", model, Run.SEEDS);
+        Path tuned = root.resolve("tuned.psm");
+        run("tune", labelled(), "-m", model, "--cost", "fp=5,fn=1", "-o", tuned);
+        assertThat(run("inspect", tuned).out()).contains("fine-tuning  ");
         run("adapt", "--unlabelled", Run.SEEDS, "-m", model, "-o", root.resolve("site.psm"));
         assertThat(run("inspect", root.resolve("site.psm")).out()).contains("fine-tuning  ");
     }

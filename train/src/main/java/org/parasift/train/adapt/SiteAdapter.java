@@ -124,7 +124,9 @@ public final class SiteAdapter {
     }
 
     private List<Prediction> predictions(ParagraphClassifier classifier, List<Example> rows) {
-        return Evaluation.predictions(classifier, model.labels(), rows);
+        return Evaluation.predictions(classifier, model.labels(), rows).stream()
+                .map(row -> row.decided(model.labels(), model.policy()))
+                .toList();
     }
 
     private FineTuner tuner(long seed) {

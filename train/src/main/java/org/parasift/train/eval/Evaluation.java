@@ -24,17 +24,16 @@ import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.Site;
 
 /**
- * The scores of a classifier, and of simple rules beside it, on the same labelled rows.
+ * The scores of a classifier and of the baselines on the same labelled rows.
  *
- * @param scores of the classifier
- * @param articles all articles; of a corpus of plain texts, the number of texts
- * @param paragraphs all rows, those that do not count among them
- * @param scored the rows that were scored
- * @param leaked names of articles that are near-copies of articles the model was trained on; they are not scored, unless
- *     all are such copies: then all are scored, and the scores say nothing
- * @param baselines scores of the rules of {@link Baselines} by their names
- * @param decided what the model's thresholds make of the rows; empty of predictions without a model, and of other labels
- *     than spam and one more
+ * @param scores the classifier's scores
+ * @param articles the number of articles or standalone texts
+ * @param paragraphs the number of rows, including those that were not scored
+ * @param scored the number of scored rows
+ * @param leaked the IDs of near-duplicates of training articles; they are excluded, unless no others remain
+ * @param baselines the scores of the {@link Baselines}, by name
+ * @param decided the effect of the model's thresholds; empty without a model, or unless the labels are {@code spam} and
+ *     one other
  */
 public record Evaluation(
         Scores scores,
@@ -45,13 +44,15 @@ public record Evaluation(
         SortedMap<String, Scores> baselines,
         Optional<Decided> decided) {
     /**
-     * What the model's thresholds make of the rows.
+     * The effect of a model's thresholds.
      *
-     * @param scores when what is dropped counts as spam and all else as not
+     * @param policy the thresholds
+     * @param counts the number of rows with each decision
+     * @param scores the scores if exactly the dropped rows count as spam
      */
     public record Decided(DecisionPolicy policy, Decisions counts, Scores scores) {}
 
-    /** Where a model's manifest keeps the {@link Sketches} of its training articles. */
+    /** The manifest key that holds the {@link Sketches} of a model's training articles. */
     public static final String SKETCHES = "data.sketches";
 
     private static final long SEED = 1;
@@ -62,10 +63,12 @@ public record Evaluation(
     }
 
     /**
-     * From predictions for every row of a corpus that counts, as those of held-out folds.
+     * Scores existing predictions, such as those from cross-validation.
      *
-     * @param labels all labels, sorted; they order the probabilities
-     * @param predictions in any order
+     * @param labels all labels, sorted, in the order of the probabilities
+     * @param corpus the labelled data
+     * @param predictions one prediction per counted row, in any order
+     * @return the evaluation
      */
     public static Evaluation of(List<String> labels, Corpus corpus, List<Prediction> predictions) {
         return of(labels, corpus, predictions, List.of(), Optional.empty(), Intervals.ALL);
@@ -129,27 +132,30 @@ public record Evaluation(
     }
 
     /**
-     * Of a classifier on all rows of a corpus that count, but for articles it was trained on.
+     * Scores a classifier, excluding the articles that it was trained on.
      *
+     * @param classifier the classifier
+     * @param data the labelled data
+     * @return the evaluation
      * @throws InputException if a row has a label that the model does not know
      */
     public static Evaluation of(ParagraphClassifier classifier, Corpus data) {
         return judged(classifier, data).evaluation;
     }
 
-    /** An evaluation with the predictions behind it. */
+    /** An evaluation and the predictions behind it. */
     public record Judged(Evaluation evaluation, List<Prediction> predictions) {
         public Judged {
             predictions = List.copyOf(predictions);
         }
     }
 
-    /** As {@link #of(ParagraphClassifier, Corpus)}, with the predictions, for they take most of the time. */
+    /** Scores a classifier like {@link #of(ParagraphClassifier, Corpus)}, and also returns its predictions. */
     public static Judged judged(ParagraphClassifier classifier, Corpus data) {
         return judged(classifier, data, Intervals.ALL);
     }
 
-    /** The same with some intervals only; {@link #toJson} needs all. */
+    /** Scores a classifier with only the selected intervals; {@link #toJson} requires all of them. */
     public static Judged judged(ParagraphClassifier classifier, Corpus data, Intervals intervals) {
         List<String> labels = classifier.model().labels();
         Corpus corpus = data.spelledLike(labels);
@@ -164,7 +170,7 @@ public record Evaluation(
         return new Judged(of(labels, corpus, predictions, leaked, Optional.of(policy), intervals), predictions);
     }
 
-    /** The same rows with other predictions for them, as those that follow from thresholds. */
+    /** Returns a copy that scores other predictions for the same rows. */
     public Evaluation with(List<Prediction> predictions) {
         return new Evaluation(
                 Scores.of(scores.labels(), predictions, SEED),
@@ -177,9 +183,11 @@ public record Evaluation(
     }
 
     /**
-     * The rows that are scored: those that count, but for articles a model was trained on; if that leaves none, all.
+     * Selects the rows to score.
      *
-     * @param leaked names of these articles, see {@link #leaked(ParagraphClassifier, Corpus)}
+     * @param corpus the labelled data
+     * @param leaked the IDs of the articles that the model was trained on
+     * @return the counted rows of the other articles, or all counted rows if there are no others
      */
     public static List<Example> unseen(Corpus corpus, Collection<String> leaked) {
         Set<String> copies = new HashSet<>(leaked);
@@ -190,8 +198,8 @@ public record Evaluation(
     }
 
     /**
-     * The names of articles that are near-copies of some that a model was trained on: it knows their labels. Texts of their
-     * own are not looked up: of short ones too many are equal by right.
+     * Returns the IDs of near-duplicates of a model's training articles. Standalone texts are not checked, because
+     * short ones often match by chance.
      */
     public static List<String> leaked(ParagraphClassifier classifier, Corpus corpus) {
         String sketches = classifier.model().manifest().get(SKETCHES);
@@ -200,15 +208,18 @@ public record Evaluation(
                 : Sketches.parse(sketches).copies(corpus.articles());
     }
 
-    /** Whether every article is one that the model was trained on, so that the scores say nothing. */
+    /** Returns whether the model was trained on every article, which makes the scores optimistically biased. */
     public boolean onTrainingData() {
         return !leaked.isEmpty() && leaked.size() == articles;
     }
 
     /**
-     * What a classifier says of rows; rows of an article that follow each other are classified together.
+     * Classifies rows. Consecutive rows of an article are classified together.
      *
-     * @param labels order the probabilities; one that the classifier does not have gets 0
+     * @param classifier the classifier
+     * @param labels the order of the probabilities; a label that the classifier lacks gets 0
+     * @param rows the rows
+     * @return one prediction per row, in order
      */
     public static List<Prediction> predictions(
             ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
@@ -241,7 +252,7 @@ public record Evaluation(
         return predictions;
     }
 
-    /** As JSON, keys always in the same order, numbers with six decimals. */
+    /** Returns the evaluation as JSON, with a stable key order and six decimals. */
     public ObjectNode toJson() {
         ObjectNode json = withRows(ScoresJson.of(scores));
         decided.ifPresent(of -> ScoresJson.add(json.putObject("decisions"), of.policy, of.counts, of.scores));
@@ -256,7 +267,7 @@ public record Evaluation(
         return json.put("articles", articles).put("paragraphs", paragraphs).put("scored", scored);
     }
 
-    /** JSON as text, indented, with line feeds on every platform. */
+    /** Formats JSON with indentation and LF line endings. */
     public static String text(ObjectNode json) {
         return JsonWriter.indented(json);
     }

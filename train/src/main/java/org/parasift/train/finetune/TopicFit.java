@@ -47,8 +47,8 @@ record TopicFit(Model model, String description) {
     record Labelled(Article article, boolean onTopic, boolean rejected) {}
 
     static TopicFit of(Model base, List<Labelled> articles) {
-        if (!base.judgesSubject()) {
-            return new TopicFit(base, "no filter");
+        if (!base.judgesSubject() || articles.isEmpty()) {
+            return new TopicFit(base, base.judgesSubject() ? "filter kept" : "no filter");
         }
         List<Article> on = articles(articles, true);
         List<Article> off = articles(articles, false);
