@@ -49,7 +49,9 @@ class FineTunedModelTest {
         assertThat(Files.readString(root.resolve("own.manifest.json")))
                 .contains("org.tribuo.classification.liblinear.LibLinearClassificationTrainer");
         assertThat(Files.readString(root.resolve("own.metrics.json"))).contains("\"selection\"");
-        assertThat(Files.readString(root.resolve("own.html"))).doesNotContain("NaN");
+        assertThat(Files.readString(root.resolve("own.html")))
+                .contains("from scratch")
+                .doesNotContain("NaN");
     }
 
     @Test
@@ -70,7 +72,7 @@ class FineTunedModelTest {
         assertThat(run("classify", ARTICLE, "-m", model).out()).contains("DROP", "KEEP");
         assertThat(run("clean", ARTICLE, "-m", model, "--any-subject").out())
                 .isEqualTo(run("clean", ARTICLE).out());
-        assertThat(run("explain", ARTICLE, "-m", model, "--paragraph", "1", "--reasons", "1000")
+        assertThat(run("explain", ARTICLE, "-m", model, "--any-subject", "--reasons", "1000")
                         .out())
                 .contains("[word:");
         assertThat(run("inspect", model).out()).contains("fine-tuning  ", "strongest for spam");

@@ -189,7 +189,7 @@ class VerbsTest {
                         ", drop from 0.5; decision DROP",
                         "weaker contributions",
                         "\ncontext: the paragraph before is a headline; in a row of 2 headlines that ends the article\n",
-                        "the paragraph before looks like a headline  [neighbours:before-headline]")
+                        "the previous paragraph looks like a headline  [neighbours:before-headline]")
                 .doesNotContain("review from");
     }
 

@@ -20,6 +20,7 @@ import org.parasift.text.Article;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
+import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -259,7 +260,8 @@ final class TrainCommand extends Verb {
     }
 
     /** Holds a finished run, its summary, and a way to repeat its fit on fewer rows. */
-    private record Trained(TrainRun.Result result, String text, LearningCurve.Learner learner) {}
+    private record Trained(
+            TrainRun.Result result, String text, LearningCurve.Learner learner, Optional<ModelSelection> selection) {}
 
     private Optional<String> scratchOption() {
         if (fromScratch) {
@@ -285,7 +287,8 @@ final class TrainCommand extends Verb {
         return new Trained(
                 run.training(),
                 TrainingText.of(run, settings.data(), !OutputOptions.isDash(output)),
-                run.selection().fineTuned() ? tuner::fit : learner(run.training(), settings));
+                run.selection().fineTuned() ? tuner::fit : learner(run.training(), settings),
+                Optional.of(run.selection()));
     }
 
     /** Returns the seeds, which were in view while the built-in model was developed. */
@@ -311,7 +314,7 @@ final class TrainCommand extends Verb {
         TrainRun.Result result = TrainRun.run(corpus, best, choice, watch);
         String text = TrainingText.of(
                 result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), !OutputOptions.isDash(output));
-        return new Trained(result, text, learner(result, best));
+        return new Trained(result, text, learner(result, best), Optional.empty());
     }
 
     private LearningCurve.Learner learner(TrainRun.Result result, TrainRun.Settings settings) {
@@ -360,7 +363,7 @@ final class TrainCommand extends Verb {
                     : heldOut == HeldOutGroup.SITE ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
             curve = Optional.of(LearningCurve.of(unseen, split, trained.learner(), seed));
         }
-        return new Report(
+        Report page = new Report(
                 result.corpus(),
                 heldOutScores ? Optional.of(result.split()) : Optional.empty(),
                 result.evaluation(),
@@ -370,5 +373,6 @@ final class TrainCommand extends Verb {
                 curve,
                 result.warnings(),
                 ReportOption.command(spec));
+        return trained.selection().map(page::withSelection).orElse(page);
     }
 }
