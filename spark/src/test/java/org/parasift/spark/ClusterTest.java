@@ -39,7 +39,8 @@ import scala.reflect.ClassTag;
 /** Conditions of real clusters, simulated on this machine. */
 class ClusterTest {
     @Test
-    void manySmallFilesShareTasks(@TempDir Path empty) throws Exception {
+    void manySmallFilesShareTasks() throws Exception {
+        Path empty = folder.resolve("out");
         assertThat(Local.spark("many:///2500", empty, "--to", "jsonl").err()).contains("2,500 records");
         assertThat(empty.toFile().list((in, name) -> name.startsWith("part-"))).hasSize(3);
     }
