@@ -3,31 +3,26 @@ package org.parasift.bench;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
-import org.parasift.bench.model.BuiltInBench;
 import org.parasift.bench.quality.QualityRun;
 import org.parasift.bench.quality.RecipeVariants;
-import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.RunInfo;
-import org.parasift.bench.report.ScoreReport;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Measures how right the news model is. */
+/** Measures the accuracy of the built-in paragraph model. */
 @Command(
         name = "quality",
-        description =
-                "Fits news models without a fifth of the data, by article and by site, and scores them on that fifth;"
-                        + " spliced articles, other topics, the seeds and pages of other collections as well. Prints and writes"
-                        + " quality.md and quality.json.",
+        header = "Measures the accuracy of the built-in paragraph model.",
+        description = "Cross-validates the model by site, and scores it on spliced articles, the seeds and pages"
+                + " from other collections. Writes quality.md, quality.html and quality.json.",
         sortOptions = false,
         footer = {
             "",
@@ -40,7 +35,6 @@ final class QualityCommand implements Callable<Integer> {
     private static final int FOLDS = 5;
     private static final int QUICK_FOLDS = 2;
     private static final int THREADS = 2;
-    private static final int SPEED_FORKS = 3;
 
     @Mixin
     private ScoreOptions options = new ScoreOptions();
@@ -50,25 +44,22 @@ final class QualityCommand implements Callable<Integer> {
             paramLabel = "FILE",
             arity = "1..*",
             description =
-                    "Label files without text, which name paragraphs of articles-raw; subjects.csv says what its articles"
-                            + " are about. Default: the files in train/labels/.")
+                    "Label files for the paragraphs and topics of articles-raw. Default: the files in train/labels/.")
     private List<Path> labels = new ArrayList<>();
 
-    @Option(names = "--ablation", description = "Also without each part of the recipe; takes about twice as long.")
+    @Option(
+            names = "--ablation",
+            description = "Also train without each part of the recipe; takes several times as long.")
     private boolean ablation;
 
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            description = "Of folds, training, splices and bootstraps. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Default: ${DEFAULT-VALUE}.")
     private long seed = 1;
 
     @Option(
             names = "--models",
             paramLabel = "DIR",
             description =
-                    "Keep the models of the folds in this folder; those that are there already are not trained again,"
-                            + " which takes minutes in place of half an hour.")
+                    "Cache the fold models in this folder. train --shipped fills it too if run with -Dparasift.foldModels=DIR.")
     private @Nullable Path models;
 
     @Override
@@ -84,30 +75,9 @@ final class QualityCommand implements Callable<Integer> {
                 THREADS,
                 seed,
                 Optional.ofNullable(models));
-        Profile profile = Profile.FULL.withForks(SPEED_FORKS);
-        RunInfo info = RunInfo.here("quality", Reports.root(), String.join(" ", Profile.JVM_ARGS), profile.text(), "");
-        Optional<Measurement> speed = quick ? Optional.empty() : Optional.of(speed(data, profile, info));
+        RunInfo info = RunInfo.here("quality", Reports.root(), "", "cross-validation by site", "");
         RecipeVariants recipe = RecipeVariants.of(seed, quick);
-        ScoreReport report = run.run(speed, recipe, ablation, info.commit(), options::say);
-        Map<String, String> conditions = new LinkedHashMap<>();
-        speed.ifPresent(measured -> conditions.put(
-                "Speed",
-                info.cpu() + ", " + info.cores() + " cores, load before " + info.load() + "; " + info.method()
-                        + "; articles without labels"));
-        conditions.put("Recipe", recipe.text());
-        options.write(report, info, conditions);
+        options.write(run.run(recipe, ablation, options::say), info, Map.of("Recipe", recipe.text()));
         return 0;
-    }
-
-    /** The speed of this build's built-in model, measured before anything else keeps the machine busy. */
-    private static Measurement speed(Path data, Profile profile, RunInfo info) throws IOException {
-        Path articles = data.resolve("articles-raw.jsonl.gz").toAbsolutePath();
-        return profile.measure(
-                        List.of(BuiltInBench.class.getName() + ".parasift$"),
-                        info,
-                        false,
-                        Map.of("bench.articles", articles.toString()))
-                .measurements()
-                .get(0);
     }
 }

@@ -65,34 +65,30 @@ class QualityCommandTest {
         assertThat(quality(data, second)).describedAs(err.toString()).isZero();
         String page = Files.readString(first.resolve("quality.md"));
         assertThat(page)
-                .contains("## To reach")
-                .contains("| articles-dev by article: F1 |")
-                .contains("| articles-dev by site: on-topic kept |")
-                .contains("## Set by set")
-                .contains("| more | model, by site, any subject |")
+                .contains("## Held-out sites")
+                .contains("| older articles | Parasift |")
+                .contains("| more | Parasift |")
                 .contains("## Spliced articles")
-                .contains("| B | by site | repeated titles |")
-                .contains("| C | by article | teaser tails |")
-                .contains("## Whole articles of other topics")
-                .contains("## Topic by topic")
-                .contains("## Kind by kind")
-                .contains("## The seeds")
-                .contains("## Pages of other collections")
-                .contains("near-copies of articles or pages with labels: 1 of 5: eval-copy.")
-                .contains("worst errors, by site")
-                .endsWith("## Notes\n\nNoted by hand.\n")
+                .contains("| B | repeated titles |")
+                .contains("| C | teaser tails |")
+                .contains("## Errors by kind")
+                .contains("## Seeds")
+                .contains("## Pages from other collections")
+                .contains("near-duplicates of training data: 1 of 5: eval-copy.")
+                .contains("worst errors")
+                .contains("## Notes\n\nNoted by hand.\n")
                 .doesNotContain(MARK);
         assertThat(out.toString()).contains(page);
-        assertThat(err.toString()).contains("by site, fold 1 of 2: ").contains("by article, fold 2 of 2: ");
+        assertThat(err.toString()).contains("by site, fold 1 of 2: ").contains("by site, fold 2 of 2: ");
         String json = Files.readString(first.resolve("quality.json"));
         assertThat(json).doesNotContain(MARK);
         ObjectMapper mapper = new ObjectMapper();
         JsonNode tables = mapper.readTree(json).get("tables");
-        assertThat(tables.size()).isEqualTo(10);
+        assertThat(tables.size()).isEqualTo(7);
         Map<String, Integer> worstOfSite = new TreeMap<>();
-        tables.get(9)
+        tables.get(6)
                 .get("rows")
-                .forEach(row -> worstOfSite.merge(row.get("site").asText(), 1, Integer::sum));
+                .forEach(row -> worstOfSite.merge(row.get("Site").asText(), 1, Integer::sum));
         assertThat(worstOfSite.values()).isNotEmpty().allMatch(count -> count <= 3);
         assertThat(mapper.readTree(Files.readString(second.resolve("quality.json")))
                         .get("tables"))
@@ -109,7 +105,7 @@ class QualityCommandTest {
                 .isEqualTo(tables);
         assertThat(quality(data, third, "--models", models.toString(), "--seed", "2"))
                 .isEqualTo(1);
-        assertThat(err.toString()).contains("site-1.psm: was made from other data or with other settings");
+        assertThat(err.toString()).contains("site-1.psm was trained with other data or settings");
     }
 
     private int quality(Path data, Path report, String... more) {

@@ -1,17 +1,19 @@
 package org.parasift.classify;
 
-/** What a verdict rests on. */
+/** The evidence that a prediction is based on. */
 public enum Basis {
-    /** The model's judgement of the paragraph. */
+    /** The model's score for the paragraph. */
     PARAGRAPH,
     /** The article's topic alone: {@link Model#anySubject()} would not drop the paragraph, or not mark it for review. */
     SUBJECT,
-    /** The text is in a language or script that the model has not learned; it is undecided, and a person should look. */
+    /** None: the model was not trained on the text's language or script, so the paragraph is marked for review. */
     UNKNOWN_LANGUAGE,
-    /** Nothing: a linear model knows none of the words, so what it would drop for its bias alone is for a person to look at. */
+    /** None: a linear model knows none of the words, so a paragraph that its bias would drop is marked for review. */
     UNKNOWN_WORDS,
-    /** The paragraph that wrapped lines form; each of them gets its verdict. */
+    /** The paragraph formed by joining wrapped lines, a broken sentence or a table; all its lines get the same prediction. */
     JOINED_LINES,
-    /** The sentences of a very long paragraph, which is dropped only if nearly all of it would be. */
-    SENTENCES
+    /** Single sentences: a story sentence with boilerplate attached, or the sentences of a very long paragraph. */
+    SENTENCES,
+    /** The whole text is an error, bot-check or region-block page. */
+    ERROR_PAGE
 }

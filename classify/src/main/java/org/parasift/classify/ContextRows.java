@@ -1,27 +1,28 @@
 package org.parasift.classify;
 
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 
-/**
- * The numbers that {@linkplain Model#withSecondTrees second trees} see of the paragraphs of a text, to train them on. Owned
- * by one thread; open an article first.
- */
+/** Extracts training rows for the {@linkplain Model#withSecondTrees second-stage model}. Owned by one thread. */
 public final class ContextRows {
-    /** The column of the greater one of the first scores for site spam and for foreign prose. */
+    /** The column with the greater of the first-stage scores for boilerplate and for text from unrelated articles. */
     public static final String FIRST_SCORE = "context:first";
 
-    /** The column of the first score for foreign prose. */
+    /** The column with the first-stage score for text from unrelated articles. */
     public static final String FIRST_FOREIGN_SCORE = "context:foreign-prose";
 
     private final Pipeline pipeline;
     private final TreeScorer first;
     private final ContextScorer scorer;
     private final Page page = new Page();
+    private @Nullable Layout layout;
 
     /**
-     * Rows by the first scores of a model; what it says should be what it says of texts that it has not seen.
+     * Creates an extractor.
      *
+     * @param model the first-stage model, which should not have been trained on the articles to open
      * @throws IllegalArgumentException if it is not a news model of trees
      */
     public ContextRows(Model model) {
@@ -30,18 +31,43 @@ public final class ContextRows {
         }
         this.pipeline = model.pipeline();
         this.first = tree;
-        this.scorer = new ContextScorer(tree.trees().columns().size(), tree.outputs());
+        this.scorer = new ContextScorer(tree.trees().columns(), tree.outputs());
     }
 
-    /** Opens an article. */
+    /**
+     * Opens an article.
+     *
+     * @param article the article, including any Markdown syntax if the model has layout features
+     */
     public void open(Article article) {
         scorer.forget();
-        page.open(article, pipeline.extractor().tokenizer());
+        layout = scorer.readsLayout() ? new Layout(article) : null;
+        if (layout != null) {
+            scorer.set(layout);
+        }
+        page.open(
+                layout == null ? article : layout.article(),
+                pipeline.extractor().tokenizer());
         scorer.read(pipeline.extractor(), page, first.trees(), first.smoothing());
     }
 
-    /** The numbers of a paragraph, in the order of {@link Model#secondColumns}; valid until the next call. */
+    /**
+     * Extracts a paragraph's features.
+     *
+     * @param paragraph the paragraph's index in the open article
+     * @return the values in the order of {@link Model#secondColumns}, valid until the next call
+     */
     public float[] row(int paragraph) {
-        return scorer.row(pipeline.extractor(), page, paragraph);
+        return scorer.row(pipeline.extractor(), page, group(paragraph));
+    }
+
+    /**
+     * Identifies the lines that the model joins into one paragraph. They have the same row.
+     *
+     * @param paragraph the index of a line in the open article
+     * @return a number that is the same for all lines of the joined paragraph
+     */
+    public int group(int paragraph) {
+        return layout == null ? paragraph : layout.paragraphOf(paragraph);
     }
 }

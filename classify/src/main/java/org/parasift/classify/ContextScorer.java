@@ -4,27 +4,31 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 
 /**
- * Scores the paragraphs of a text by trees: all at once, which is faster than one by one, then each a second time by trees that
- * see its columns and what the first scores of all others say of its surroundings ({@link ContextColumns}). Owned by one thread.
+ * Scores a text in two stages. The first scores all paragraphs in batches. The second rescores each one from its own
+ * features, {@link ContextColumns} and, if the model has them, {@link LayoutColumns}. Owned by one thread.
  */
 final class ContextScorer {
-    /** So many paragraphs keep their columns from the first scoring; of a longer text they are extracted again. */
+    /** The number of first-stage rows that are cached; the rows of a longer text are extracted again. */
     private static final int KEPT = 1024;
 
-    /** What the first score for foreign prose must be beyond an even chance to count, where it has no second one. */
+    /** Subtracted from the first-stage score for unrelated text if the second stage has no such output. */
     static final double FOREIGN_BAR = 1;
 
-    /** Second scores: for site spam, and for foreign prose. */
+    /** The second stage scores boilerplate and text from unrelated articles. */
     static final int MOST_OUTPUTS = 2;
 
     private final int columns;
     private final int outputs;
     private final ContextColumns context = new ContextColumns();
+    private final @Nullable LayoutColumns layout;
+    private final int width;
     private final Trees.Scratch firstScratch;
     private final Trees.Scratch secondScratch;
     private final float[][] batch = new float[BitSlicedTrees.ROWS][];
@@ -41,23 +45,55 @@ final class ContextScorer {
     private int end;
 
     /**
-     * A scorer.
+     * Creates a scorer.
      *
-     * @param columns of a paragraph, those of its surroundings not counted
-     * @param outputs the number of first scores
+     * @param columns the first-stage columns
+     * @param outputs the number of first-stage scores
      */
-    ContextScorer(int columns, int outputs) {
-        this.columns = columns;
+    ContextScorer(List<String> columns, int outputs) {
+        this.columns = columns.size();
         this.outputs = outputs;
-        this.firstScratch = new Trees.Scratch(columns, outputs);
-        this.secondScratch = new Trees.Scratch(columns + ContextColumns.names().size(), MOST_OUTPUTS);
+        this.layout = LayoutColumns.applyTo(columns) ? new LayoutColumns(columns) : null;
+        this.width = names(columns).size();
+        this.firstScratch = new Trees.Scratch(this.columns, outputs);
+        this.secondScratch = new Trees.Scratch(width, MOST_OUTPUTS);
     }
 
-    /** The names of the columns that the second trees see. */
+    /** Lists the second-stage columns for a model with these first-stage columns. */
     static List<String> names(List<String> columns) {
         List<String> names = new ArrayList<>(columns);
         names.addAll(ContextColumns.names());
+        if (LayoutColumns.applyTo(columns)) {
+            names.addAll(LayoutColumns.NAMES);
+        }
         return List.copyOf(names);
+    }
+
+    /** Returns whether the model has {@link LayoutColumns}, so that articles must be opened as a {@link Layout}. */
+    boolean readsLayout() {
+        return layout != null;
+    }
+
+    /** Supplies the layout of the article that was just opened. */
+    void set(Layout next) {
+        if (layout != null) {
+            layout.set(next);
+        }
+    }
+
+    /** Returns whether the text that was scored last is an error, bot-check or region-block page. */
+    boolean isErrorPage() {
+        return layout != null && layout.isErrorPage();
+    }
+
+    /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
+    String storySentence(int paragraph) {
+        return layout == null ? "" : layout.storySentence(paragraph);
+    }
+
+    /** Returns whether the second stage applies to the text that was read: a lone paragraph has no context. */
+    boolean hasContext() {
+        return paragraphs > 1 || isErrorPage();
     }
 
     /** Must be called when another text is opened. */
@@ -65,9 +101,12 @@ final class ContextScorer {
         paragraphs = 0;
         end = 0;
         described = false;
+        if (layout != null) {
+            layout.set(null);
+        }
     }
 
-    /** Writes the scores of a paragraph; a text of one paragraph has no second ones. */
+    /** Writes a paragraph's scores. */
     void score(
             FeatureExtractor extractor,
             Page page,
@@ -78,15 +117,12 @@ final class ContextScorer {
             double[] into) {
         read(extractor, page, trees, smoothing);
         System.arraycopy(first, paragraph * outputs, into, 0, outputs);
-        if (second.isPresent() && paragraphs > 1) {
+        if (second.isPresent() && hasContext()) {
             scoreAgain(extractor, page, paragraph, second.get(), into);
         }
     }
 
-    /**
-     * Writes second scores in place of the first ones for site spam and for foreign prose. Of older models the first one for
-     * foreign prose counts, lower by {@value #FOREIGN_BAR}.
-     */
+    /** Replaces the first-stage scores with those of the second stage. */
     private void scoreAgain(FeatureExtractor extractor, Page page, int paragraph, Trees second, double[] into) {
         if (paragraph < from || paragraph >= end) {
             from = paragraph;
@@ -101,7 +137,7 @@ final class ContextScorer {
         into[1] = second.outputs() > 1 ? secondScratch.scores[at + 1] : into[1] - FOREIGN_BAR;
     }
 
-    /** The columns of a paragraph and of its surroundings; valid until the next call for another batch. */
+    /** Returns a paragraph's second-stage row, valid until the next batch. */
     float[] row(FeatureExtractor extractor, Page page, int paragraph) {
         if (!described) {
             context.open(page, first, outputs);
@@ -112,10 +148,13 @@ final class ContextScorer {
             extractor.fill(page, paragraph, row);
         }
         context.fill(paragraph, row, columns);
+        if (layout != null) {
+            layout.fill(extractor, paragraph, row, width - LayoutColumns.NAMES.size());
+        }
         return row;
     }
 
-    /** Finds the first scores of all paragraphs, once a text. */
+    /** Computes the first-stage scores of all paragraphs, once per text. */
     void read(FeatureExtractor extractor, Page page, Trees trees, Optional<RunSmoothing> smoothing) {
         if (paragraphs > 0) {
             return;
@@ -127,12 +166,18 @@ final class ContextScorer {
             for (int i = 0; i < count; i++) {
                 batch[i] = rows[(start + i) % KEPT];
                 extractor.fill(page, start + i, batch[i]);
+                if (layout != null) {
+                    layout.note(start + i, batch[i]);
+                }
             }
             trees.score(batch, count, firstScratch);
             System.arraycopy(firstScratch.scores, 0, first, start * outputs, count * outputs);
         }
         if (smoothing.isPresent()) {
             smooth(smoothing.get());
+        }
+        if (layout != null) {
+            layout.open(first, outputs);
         }
     }
 
@@ -157,7 +202,7 @@ final class ContextScorer {
         if (old < needed) {
             rows = Arrays.copyOf(rows, Math.min(KEPT, Math.max(needed, 2 * old)));
             for (int i = old; i < rows.length; i++) {
-                rows[i] = new float[columns + ContextColumns.names().size()];
+                rows[i] = new float[width];
             }
         }
     }

@@ -14,7 +14,9 @@ public enum Outcome {
     /** The article is kept because too little would remain; see {@link ArticleCleaner#keepAtLeast}. */
     KEPT_WHOLE,
     /** The article is kept because the model was not trained on its language. */
-    UNKNOWN_LANGUAGE;
+    UNKNOWN_LANGUAGE,
+    /** The text is removed because it is an error, bot-check or region-block page rather than an article. */
+    ERROR_PAGE;
 
     /**
      * Derives the outcome from an article's predictions.
@@ -26,11 +28,13 @@ public enum Outcome {
     public static Outcome of(List<Verdict> verdicts, double keepAtLeast) {
         long all = 0;
         long dropped = 0;
+        boolean errorPage = false;
         boolean unknown = !verdicts.isEmpty();
         for (Verdict verdict : verdicts) {
             int chars = verdict.paragraph().length();
             all += chars;
             dropped += verdict.decision() == Decision.DROP ? chars : 0;
+            errorPage |= verdict.basis() == Basis.ERROR_PAGE;
             unknown &= verdict.basis() == Basis.UNKNOWN_LANGUAGE;
         }
         if (unknown) {
@@ -42,7 +46,7 @@ public enum Outcome {
         if (2 * dropped <= all) {
             return USUAL;
         }
-        return dropped == all ? EMPTIED : MOSTLY_DROPPED;
+        return errorPage ? ERROR_PAGE : dropped == all ? EMPTIED : MOSTLY_DROPPED;
     }
 
     /** {@return the name used in JSONL and Spark output, such as <code>mostly-dropped</code>} */

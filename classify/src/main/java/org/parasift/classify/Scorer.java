@@ -22,7 +22,7 @@ interface Scorer {
      */
     record Scratch(FeatureVector vector, ContextScorer trees) {
         Scratch(FeatureExtractor extractor, int outputs) {
-            this(new FeatureVector(), new ContextScorer(extractor.columns().size(), outputs));
+            this(new FeatureVector(), new ContextScorer(extractor.columns(), outputs));
         }
     }
 }

@@ -6,24 +6,32 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
-/** Judges a very long paragraph, such as an article in one line, by its sentences. Owned by one thread. */
+/** Scores a very long paragraph, such as an article on one line, sentence by sentence. Owned by one thread. */
 record Sentences(ParagraphPredictor predictor) {
-    /** Shorter pieces, as the one after {@code Mr.}, stay with the sentence before them. */
+    /** Shorter pieces, such as one that ends at {@code Mr.}, are joined to the next. */
     private static final int SHORTEST = 40;
 
-    /** The share of a paragraph's chars that must not look like spam for it to be kept. */
+    /** The fraction of characters that must look like story text for the paragraph to be kept. */
     private static final double STORY = 0.1;
 
     /**
-     * Judges the sentences as the paragraphs of an article and returns the predictor, whose last paragraph is the one that
-     * decides: a tenth of the chars are in sentences that are as little spam or less.
+     * Scores the sentences as an article. Returns the predictor positioned at the deciding sentence, whose spam
+     * probability is the tenth percentile by characters.
      */
     ParagraphPredictor judge(String paragraph) {
         Article article = Article.of("", split(paragraph));
-        predictor.open(article);
+        if (predictor.trees().readsLayout()) {
+            Layout layout = new Layout(article);
+            article = layout.article();
+            predictor.open(article);
+            predictor.trees().set(layout);
+        } else {
+            predictor.open(article);
+        }
         int count = article.paragraphs().size();
         double[] spam = new double[count];
         for (int i = 0; i < count; i++) {

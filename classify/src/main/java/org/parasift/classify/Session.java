@@ -4,31 +4,32 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
 
 /**
- * Classifies without allocating, for one thread: open a text or an article, then ask for its paragraphs. What it returns is
- * valid until the next call. Only opening an article with a news model makes objects.
+ * Classifies paragraphs with reusable buffers, for one thread. Open a text or an article, then classify its paragraphs.
+ * Results are valid until the next call. Only opening an article with a news model allocates.
  */
 public final class Session {
     private final ParagraphPredictor predictor;
     private final @Nullable Guards guards;
     private Basis basis = Basis.PARAGRAPH;
-    /** What judged the last paragraph: another predictor if that was done by its sentences. */
+    /** The predictor that scored the last paragraph, which differs if it was scored sentence by sentence. */
     private ParagraphPredictor judge;
 
     private @Nullable Article article;
     private long site;
     private String title = "";
 
-    /** With guards, if the model needs them. */
+    /** Creates a session; {@code guards} is null unless the model is a news model. */
     Session(ParagraphPredictor predictor, @Nullable Guards guards) {
         this.predictor = predictor;
         this.guards = guards;
         this.judge = predictor;
     }
 
-    /** Says of which site the articles are that are opened next. */
+    /** Sets the site of the articles that are opened next. */
     void at(long site) {
         this.site = site;
         article = null;
@@ -50,10 +51,19 @@ public final class Session {
         return Optional.ofNullable(predictor.topic()).map(topic -> checked ? topic.topic() : Topic.NOT_CHECKED);
     }
 
-    /** Opens an article. */
+    /**
+     * Opens an article.
+     *
+     * @param article the article
+     */
     public void open(Article article) {
         if (guards == null) {
             predictor.open(article);
+        } else if (predictor.trees().readsLayout()) {
+            Layout layout = guards.layout(article);
+            predictor.open(layout.article());
+            predictor.trees().set(layout);
+            guards.open(predictor.page().chars(), layout.article().text().length());
         } else {
             Article judged = guards.joined(article);
             predictor.open(judged, guards.forms());
@@ -68,13 +78,23 @@ public final class Session {
         return article == other && site == otherSite && title.equals(otherTitle);
     }
 
-    /** Opens a text as an article of one paragraph; blank text too. */
+    /**
+     * Opens a text as an article of one paragraph.
+     *
+     * @param text the text, which may be blank
+     */
     public void open(String text) {
         predictor.open(text);
         guardText(text.length());
     }
 
-    /** Opens chars as an article of one paragraph. */
+    /**
+     * Opens a range of characters as an article of one paragraph.
+     *
+     * @param text the characters
+     * @param from the start, inclusive
+     * @param to the end, exclusive
+     */
     public void open(char[] text, int from, int to) {
         predictor.open(text, from, to);
         guardText(to - from);
@@ -87,15 +107,17 @@ public final class Session {
         }
     }
 
-    /** The number of paragraphs of what is open. */
+    /** {@return the number of paragraphs in the open text} */
     public int paragraphs() {
         int judged = predictor.page().paragraphs();
         return guards == null ? judged : guards.paragraphs(judged);
     }
 
     /**
-     * Scores a paragraph of what is open and returns the number of its most probable label.
+     * Scores a paragraph of the open text.
      *
+     * @param paragraph the paragraph's index
+     * @return the index of the most probable label
      * @throws IndexOutOfBoundsException if there is no such paragraph
      */
     public int classify(int paragraph) {
@@ -111,10 +133,22 @@ public final class Session {
             Arrays.fill(predictor.probabilities(), 0.5);
             return 0;
         }
+        if (best == 1 && predictor.trees().isErrorPage()) {
+            basis = Basis.ERROR_PAGE;
+        } else if (best == 1 && predictor.scores()[0] > 0) {
+            ParagraphPredictor sentence = guards.byStorySentence(predictor, paragraph);
+            if (sentence != null && sentence.probabilities()[1] < predictor.probabilities()[1]) {
+                judge = sentence;
+                if (sentence.probabilities()[1] <= 0.5) {
+                    basis = Basis.SENTENCES;
+                    return 0;
+                }
+            }
+        }
         return basis == Basis.SENTENCES ? judgeSentences(guards, paragraph) : best;
     }
 
-    /** Takes over the verdict by sentences if it keeps the paragraph. */
+    /** Uses the sentence-level prediction if it keeps the paragraph. */
     private int judgeSentences(Guards by, int paragraph) {
         ParagraphPredictor sentences = by.bySentences(paragraph);
         if (sentences.probabilities()[1] > 0.5) {
@@ -125,17 +159,22 @@ public final class Session {
         return 0;
     }
 
-    /** The probability of a label, by its number, for the paragraph classified last. */
+    /**
+     * Returns a label's probability for the paragraph classified last.
+     *
+     * @param label the label's index
+     * @return the probability
+     */
     public double probability(int label) {
         return judge.probabilities()[label];
     }
 
-    /** What the verdict rests on, but for {@link Basis#SUBJECT}. */
+    /** Returns the basis of the last prediction; the caller decides on {@link Basis#SUBJECT}. */
     Basis basis() {
         return basis;
     }
 
-    /** What has judged the paragraph classified last, with its scores. */
+    /** Returns the predictor that holds the scores of the last paragraph. */
     ParagraphPredictor judge() {
         return judge;
     }

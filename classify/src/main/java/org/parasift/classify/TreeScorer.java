@@ -8,11 +8,11 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 
 /**
- * Scores paragraphs by trees over the columns of a recipe, see {@link ContextScorer}.
+ * Scores paragraphs with trees over the columns of a recipe; see {@link ContextScorer}.
  *
- * @param trees give the first scores
- * @param smoothing of one of them
- * @param second trees that judge the paragraphs of a text a second time, by their surroundings too; not used for a text of one paragraph
+ * @param trees the first stage
+ * @param smoothing the smoothing of one first-stage score
+ * @param second the second stage
  */
 record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees> second) implements Scorer {
     /** Contributions are not spread if they would have to be scaled by so much or more, as where the first score is near 0. */
@@ -32,7 +32,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
         }
     }
 
-    /** Trees know columns by their numbers, so those of the recipe must be the same. */
+    /** Checks that a recipe has the columns that the trees refer to by index. */
     void requireColumns(List<String> recipe) {
         List<String> own = trees.columns();
         int first = 0;
@@ -62,9 +62,9 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
 
     @Override
     public List<Reason> reasons(FeatureExtractor extractor, Page page, int paragraph, Scratch scratch, int output) {
-        boolean hasSecond = second.isPresent() && page.paragraphs() > 1;
+        scratch.trees().read(extractor, page, trees, smoothing);
+        boolean hasSecond = second.isPresent() && scratch.trees().hasContext();
         if (hasSecond && output < second.get().outputs()) {
-            scratch.trees().read(extractor, page, trees, smoothing);
             float[] row = scratch.trees().row(extractor, page, paragraph);
             double[] contributions = new double[row.length];
             double bias = second.get().nodes().contributions(row, output, contributions);
@@ -78,8 +78,8 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
     }
 
     /**
-     * What a paragraph's own first scores contribute to its second one is given to the columns that those scores come from, so
-     * that the reasons are what is to be seen in the text. Returns what goes to no column.
+     * Attributes the contribution of a paragraph's own first-stage scores to the features behind them, so that
+     * explanations refer to the text. Returns the remainder.
      */
     private double spread(double[] contributions, float[] row) {
         int[] own = ContextColumns.ofOwnScore(trees.columns().size());

@@ -46,12 +46,18 @@ final class WeightChanges {
         int columns = weights.outputs();
         Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales(weights));
         long mask = KeyTable.high(Quantization.COMPACT_BITS);
+        double[] spreads = IntStream.range(0, weights.rows())
+                .mapToDouble(row -> spread(weights, row))
+                .toArray();
+        double least = mostRows <= 0 || mostRows >= spreads.length
+                ? 0
+                : Arrays.stream(spreads).sorted().toArray()[spreads.length - mostRows];
         List<Integer> kept = IntStream.range(0, weights.rows())
+                .filter(row -> spreads[row] > 0 && spreads[row] >= least)
                 .boxed()
-                .sorted(Comparator.comparingDouble((Integer row) -> -spread(weights, row))
+                .sorted(Comparator.comparingDouble((Integer row) -> -spreads[row])
                         .thenComparing(row -> row))
                 .limit(mostRows)
-                .filter(row -> spread(weights, row) > 0)
                 .sorted()
                 .toList();
         long[] newKeys = new long[kept.size()];

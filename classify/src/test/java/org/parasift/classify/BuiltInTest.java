@@ -19,7 +19,7 @@ class BuiltInTest {
     void aJarWithoutAModelSaysSo() {
         assertThatThrownBy(() -> BuiltIn.model("none.psm"))
                 .isInstanceOf(ModelFormatException.class)
-                .hasMessageContainingAll("no built-in model", "none.psm", "load a model of your own");
+                .hasMessageContainingAll("no built-in model", "none.psm", "load your own model");
     }
 
     @Test
@@ -82,6 +82,11 @@ class BuiltInTest {
                 "stories.csv",
                 "drawn.csv",
                 "pages.csv",
+                "revised.csv",
+                "html-dev.jsonl.xz",
+                "html-extra.jsonl.xz",
+                "news-pool.jsonl.xz",
+                "topics.csv",
                 "subjects.csv");
         String hash = "data.sha256.";
         assertThat(ParagraphClassifier.builtIn().model().manifest().keySet().stream()

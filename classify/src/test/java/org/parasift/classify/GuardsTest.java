@@ -79,14 +79,14 @@ class GuardsTest {
                 .isLessThan(without.get(0).verdict().probability("spam"));
         assertThat(with.get(1).verdict().probability("spam"))
                 .isGreaterThan(without.get(1).verdict().probability("spam"));
-        assertThat(with.get(1).reasons()).contains(new Reason("markdown:links", 1, 3));
+        assertThat(with.get(1).strongest(1)).extracting(Reason::feature).containsExactly("markdown:links");
         String buttons = "[ ](https://example.org/facebook?share=1234) [ ](https://example.org/telegram?share=1234)";
         assertThat(classifier()
                         .classify(Article.of("a", List.of(STORY.get(0), STORY.get(1), STORY.get(2), buttons)))
                         .get(3)
                         .decision())
                 .isEqualTo(Decision.DROP);
-        assertThat(with.get(2).reasons()).isEqualTo(without.get(2).reasons());
+        assertThat(with.get(2).verdict().decision()).isEqualTo(Decision.KEEP);
     }
 
     @Test

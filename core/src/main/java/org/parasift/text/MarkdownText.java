@@ -5,9 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Takes the marks of Markdown out of a line, so that what stays is what a reader of the page sees: of a link its text, of an
- * image its description, of a heading and of emphasis the words. Marks of lists stay, as plain text has them too. Text
- * without such marks stays as it is.
+ * Removes Markdown syntax, leaving the text of links, the descriptions of images and the words of headings and
+ * emphasis. List markers are kept, because plain text has them too.
  */
 public final class MarkdownText {
     /** Text without any of these has no marks. */
@@ -21,7 +20,12 @@ public final class MarkdownText {
 
     private MarkdownText() {}
 
-    /** The article without the marks of Markdown; the same object if it has none. Its paragraphs keep their numbers. */
+    /**
+     * Removes the Markdown syntax from an article.
+     *
+     * @param article the article
+     * @return an article with the same paragraph indices, or the same object if nothing changes
+     */
     public static Article plain(Article article) {
         if (isPlain(article.text())) {
             return article;
@@ -53,12 +57,22 @@ public final class MarkdownText {
         return plain.isEmpty() ? line : plain;
     }
 
-    /** Whether a line is a main heading: one sign, a space, words. */
+    /**
+     * Tests for a level-one heading such as {@code # Title}.
+     *
+     * @param line the line
+     * @return whether it starts with one hash sign and a space
+     */
     public static boolean isMainHeading(String line) {
         return heading(line) == 2;
     }
 
-    /** Whether all words of a line stand in links, but for the number or mark of a list; images count as links. */
+    /**
+     * Tests whether a line consists of links or images, apart from a list marker.
+     *
+     * @param line the line
+     * @return whether all its words are in links
+     */
     public static boolean isLinks(String line) {
         if (!line.contains("](")) {
             return false;

@@ -6,17 +6,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.bench.report.Table;
-import org.parasift.bench.report.TableValue;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.CrossValidation;
 import org.parasift.train.news.NewsData;
 
-/** Tables of the scores on labelled rows: by set, at the threshold of DROP, by kind of paragraph, and the worst errors. */
+/** Builds the tables of metrics and errors on labelled rows. */
 final class DetailTables {
     private static final int WORST = 30;
     private static final int WORST_OF_A_SITE = 3;
@@ -24,134 +22,74 @@ final class DetailTables {
 
     private DetailTables() {}
 
-    /**
-     * Every set, by article and by site, beside the rules.
-     *
-     * @param remembering the models by site, with the lines that recur on sites
-     */
-    static Table sets(List<ValidationResults> questions, ValidationResults remembering) {
+    /** Compares the model with the baselines on each set. */
+    static Table metrics(String title, String text, Map<String, List<Prediction>> sets, long seed) {
         List<List<Object>> rows = new ArrayList<>();
-        for (String set : questions.get(0).sets().names()) {
-            questions.get(0).rules(set).forEach((rule, scores) -> rows.add(figures(set, rule, scores, false)));
-            for (ValidationResults question : questions) {
-                String who = "model, " + question.name();
-                if (LabelledSets.isOnSubject(set)) {
-                    rows.add(figures(set, who, question.scores(set), true));
-                }
-                rows.add(figures(set, who + ", any subject", question.anySubjectScores(set), true));
-            }
-            rows.add(
-                    figures(set, "the same, knowing what recurs on the site", remembering.anySubjectScores(set), true));
-        }
+        sets.forEach((set, predictions) -> {
+            SpamScores own = SpamScores.of(predictions, seed);
+            rows.add(row(set, "Parasift", own, own.averagePrecision(), own.calibrationError()));
+            SpamScores.ofRules(predictions.stream().map(Prediction::example).toList(), seed)
+                    .forEach((rule, scores) -> rows.add(row(set, rule, scores, "–", "–")));
+        });
         return new Table(
-                "Set by set",
-                "The model's labels are those of an even chance. Rules have no probabilities. Any subject: without the score for articles that are not about geopolitics; the labels of articles-other, sites and stories say what belongs to the story, whatever it is about.",
-                "set | who | rows | spam | F1 | precision | on-topic kept | average precision | recall at 99.5 % kept | ECE",
+                title,
+                text
+                        + " Metrics are at the drop threshold, without the topic filter. Intervals are 95% intervals by article.",
+                "Set | Classifier | Rows | Spam | F1 | On-topic recall | Average precision | ECE",
                 rows);
     }
 
-    private static List<Object> figures(String set, String who, SpamScores scores, boolean ranked) {
-        return List.of(
-                set,
-                who,
-                scores.rows(),
-                scores.spam(),
-                scores.f1(),
-                scores.precision(),
-                scores.kept(),
-                ranked ? scores.averagePrecision() : "–",
-                ranked ? scores.recallAtKept() : "–",
-                ranked ? scores.calibrationError() : "–");
+    private static List<Object> row(String set, String classifier, SpamScores of, Object averagePrecision, Object ece) {
+        return List.of(set, classifier, of.rows(), of.spam(), of.f1(), of.kept(), averagePrecision, ece);
     }
 
-    /** What DROP means with the thresholds of the shipped model. */
-    static Table thresholds(List<ValidationResults> questions) {
+    /** Counts the errors for each kind of paragraph. */
+    static Table kinds(Map<String, List<Prediction>> sets) {
         List<List<Object>> rows = new ArrayList<>();
-        for (String set : questions.get(0).sets().names()) {
-            for (ValidationResults question : questions) {
-                SpamScores of = question.dropScores(set);
-                rows.add(List.of(set, question.name(), of.f1(), of.precision(), of.recall(), of.kept()));
-            }
-        }
-        String drops = questions.get(0).cross().without().stream()
-                .map(decisions -> TableValue.of(decisions.policy().drop()).text())
-                .collect(Collectors.joining(", "));
-        return new Table(
-                "At the threshold of DROP",
-                "Learned as that of the shipped model, without the row's own fold: from " + drops + " on.",
-                "set | question | F1 | precision | recall | on-topic kept",
-                rows);
-    }
-
-    /** How much of each kind gets its right label, and so where the errors are. */
-    static Table kinds(List<ValidationResults> questions) {
-        List<List<Object>> rows = new ArrayList<>();
-        for (String set : questions.get(0).sets().names()) {
-            List<SortedMap<String, List<Prediction>>> results =
-                    questions.stream().map(question -> byKind(question, set)).toList();
-            results.get(0).forEach((kind, first) -> {
-                List<Object> row = new ArrayList<>(List.of(set, kind, first.size()));
-                for (int q = 0; q < questions.size(); q++) {
-                    List<Prediction> predictions = results.get(q).getOrDefault(kind, List.of());
-                    row.add(questions.get(q).right(predictions));
-                    row.add(predictions.stream().filter(Prediction::isWrong).count());
-                }
-                rows.add(row);
-            });
-        }
-        String answers = questions.stream()
-                .map(question -> " | right, " + question.name() + " | errors, " + question.name())
-                .collect(Collectors.joining());
-        return new Table(
-                "Kind by kind",
-                "Labels of an even chance; body, caption, list, subhead and title are on-topic, all else is spam. Of a kind that stands in few articles the interval says little.",
-                "set | kind | rows" + answers,
-                rows);
-    }
-
-    private static SortedMap<String, List<Prediction>> byKind(ValidationResults question, String set) {
-        return question.sets().only(set, question.calibrated()).stream()
-                .filter(prediction -> !prediction.example().kind().isEmpty())
+        sets.forEach((set, predictions) -> predictions.stream()
                 .collect(Collectors.groupingBy(
-                        prediction -> prediction.example().kind(), TreeMap::new, Collectors.toList()));
+                        row -> (row.example().label() + " " + row.example().kind()).strip(),
+                        TreeMap::new,
+                        Collectors.toList()))
+                .forEach((kind, own) -> rows.add(List.of(
+                        set,
+                        kind,
+                        own.size(),
+                        own.stream().filter(Prediction::isWrong).count()))));
+        return new Table(
+                "Errors by kind", "On-topic paragraphs dropped and spam kept.", "Set | Kind | Rows | Errors", rows);
     }
 
-    /** The rows furthest from their labels, without their text. */
-    static Table worst(ValidationResults question) {
+    /** Lists the rows whose probability is furthest from their label, without their text. */
+    static Table worst(ValidationResults results) {
         Map<String, Integer> ofSite = new HashMap<>();
-        List<Prediction> worst = question.calibrated().stream()
+        List<List<Object>> rows = results.predictions().stream()
                 .sorted(Comparator.comparingDouble((Prediction prediction) -> -error(prediction))
                         .thenComparing(
                                 prediction -> prediction.example().article().id())
                         .thenComparingInt(prediction -> prediction.example().paragraph()))
                 .filter(prediction -> ofSite.merge(prediction.example().site(), 1, Integer::sum) <= WORST_OF_A_SITE)
                 .limit(WORST)
+                .map(prediction -> {
+                    Example row = prediction.example();
+                    return List.<Object>of(
+                            row.article().id(),
+                            row.paragraph(),
+                            row.site(),
+                            NewsData.isSpam(row) ? row.kind() : row.label(),
+                            prediction.probabilities().get(1),
+                            reasons(results.heldOut(), row));
+                })
                 .toList();
-        CrossValidation anySubject = question.heldOut().anySubject();
-        List<List<Object>> rows = new ArrayList<>();
-        for (Prediction prediction : worst) {
-            Example row = prediction.example();
-            CrossValidation models = question.sets().isOnSubject(row) ? question.heldOut() : anySubject;
-            rows.add(List.of(
-                    question.sets().of().getOrDefault(row.article().id(), ""),
-                    row.article().id(),
-                    row.paragraph(),
-                    row.site(),
-                    NewsData.isSpam(row) ? row.kind() : row.label(),
-                    CrossFit.spam(prediction),
-                    reasons(models, row)));
-        }
         return new Table(
-                "The " + WORST + " worst errors, " + question.name(),
-                "At most " + WORST_OF_A_SITE
-                        + " of a site. Calibrated probabilities of spam; the strongest reasons of the fold's model, in log-odds.",
-                "set | article | paragraph | site | truth | P(spam) | strongest reasons",
+                "The " + WORST + " worst errors",
+                "At most " + WORST_OF_A_SITE + " per site. Contributions are in log-odds.",
+                "Article | Paragraph | Site | Actual | P(spam) | Largest contributions",
                 rows);
     }
 
     private static double error(Prediction prediction) {
-        double spam = CrossFit.spam(prediction);
-        return NewsData.isSpam(prediction.example()) ? 1 - spam : spam;
+        return prediction.probabilities().get(NewsData.isSpam(prediction.example()) ? 0 : 1);
     }
 
     private static String reasons(CrossValidation models, Example row) {

@@ -2,11 +2,9 @@ package org.parasift.bench.quality;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.news.ArticleSubject;
 import org.parasift.train.news.NewsData;
@@ -16,20 +14,20 @@ import org.parasift.train.news.SplicingArticle;
 import org.parasift.train.news.SplicingPool;
 
 /**
- * What spliced test articles of one fold are made of, all of it held out from the fold's model. Both pools have the same
- * hosts, labelled articles on geopolitics, and headlines that no model is made of.
+ * The material for one fold's spliced test articles, all held out from that fold's model. Both pools have the same host articles
+ * and headlines.
  *
- * @param labelled with prose of labelled articles
- * @param unlabelled with prose of articles without labels; their subjects are those of the collection's topics, so that
- *     figures stay comparable
+ * @param labelled the pool whose inserted prose comes from labelled articles
+ * @param unlabelled the pool whose inserted prose comes from unlabelled articles, grouped by the collection's topic tags
  */
 record HeldOutPools(SplicingPool labelled, SplicingPool unlabelled) {
-    /** Of a fold. {@code data} is all there is, before headlines are taken out. */
     static HeldOutPools of(NewsFolds folds, int fold, NewsData data, LabelledSets sets) {
         List<SplicingArticle> hosts = labelled(folds.labelled(fold), LabelledSets.DEV, data, sets);
         List<SplicingArticle> others = labelled(folds.labelled(fold), LabelledSets.OTHER, data, sets);
-        List<String> headlines =
-                data.headlines().stream().filter(HeldOutPools::isKeptBack).toList();
+        List<String> headlines = folds.raw(fold).stream()
+                .map(RawArticle::title)
+                .filter(title -> !title.isEmpty())
+                .toList();
         return new HeldOutPools(
                 new SplicingPool(hosts, hosts, others, headlines),
                 new SplicingPool(
@@ -39,20 +37,7 @@ record HeldOutPools(SplicingPool labelled, SplicingPool unlabelled) {
                         headlines));
     }
 
-    /** The data without the headlines that are kept for tests: every second by a hash of its letters. */
-    static NewsData withoutTestHeadlines(NewsData data) {
-        List<String> headlines = data.headlines().stream()
-                .filter(headline -> !isKeptBack(headline))
-                .toList();
-        return data.with(data.labelled(), data.pages(), data.raw(), headlines);
-    }
-
-    private static boolean isKeptBack(String headline) {
-        String letters = headline.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{Nd}]", "");
-        return (Tokenizer.hash(letters) & 1) == 1;
-    }
-
-    /** The articles of a set, in the order of their rows; only what is surely on-topic passes for their own. */
+    /** Lists a set's articles; only paragraphs that are certainly on-topic count as their own prose. */
     private static List<SplicingArticle> labelled(List<Example> rows, String set, NewsData data, LabelledSets sets) {
         Map<String, String> titles = new HashMap<>();
         data.raw().forEach(raw -> titles.put(raw.article().id(), raw.title()));

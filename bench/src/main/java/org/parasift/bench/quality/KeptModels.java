@@ -5,40 +5,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.bench.report.BenchException;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.news.BuiltInTraining;
 
-/** A folder of trained models, from which a later run takes what it would train again. */
-final class KeptModels {
-    private static final String MADE_FROM = "bench.madeFrom";
-    private static final String COMMIT = "bench.commit";
-
-    private final Optional<Path> folder;
-    private final String madeFrom;
-    private final String commit;
-    private final SortedSet<String> commits = new TreeSet<>();
-
-    /**
-     * Models of a folder; without one all are trained.
-     *
-     * @param madeFrom data and settings as text: models that were made from others are refused
-     * @param commit of this program
-     */
-    KeptModels(Optional<Path> folder, String madeFrom, String commit) {
-        this.folder = folder;
-        this.madeFrom = madeFrom;
-        this.commit = commit;
-    }
-
-    /** The models of a name, trained if one is missing. */
+/**
+ * Caches trained models between runs.
+ *
+ * @param folder the cache; without one, models are always trained
+ * @param fingerprint the data and settings that cached models must have been trained with
+ */
+record KeptModels(Optional<Path> folder, String fingerprint) {
+    /** Reads the models with this name, or trains and stores them if any is missing. */
     List<Model> get(String name, int count, Supplier<List<Model>> training) throws IOException {
         List<Path> files = folder.stream()
                 .flatMap(in -> IntStream.rangeClosed(1, count).mapToObj(i -> in.resolve(name + "-" + i + ".psm")))
@@ -50,10 +33,7 @@ final class KeptModels {
             }
             return models;
         }
-        commits.add(commit);
-        for (Model model : training.get()) {
-            models.add(model.withManifest(Map.of(MADE_FROM, madeFrom, COMMIT, commit)));
-        }
+        models.addAll(training.get());
         for (int i = 0; i < files.size(); i++) {
             Model model = models.get(i);
             AtomicFile.write(files.get(i), out -> ModelFile.write(model, out));
@@ -63,16 +43,9 @@ final class KeptModels {
 
     private Model read(Path file) throws IOException {
         Model model = ModelFile.read(file);
-        if (!madeFrom.equals(model.manifest().get(MADE_FROM))) {
-            throw new BenchException(
-                    file + ": was made from other data or with other settings (expected another folder)");
+        if (!fingerprint.equals(model.manifest().get(BuiltInTraining.FINGERPRINT))) {
+            throw new BenchException(file + " was trained with other data or settings; use another folder");
         }
-        commits.add(model.manifest().getOrDefault(COMMIT, ""));
         return model;
-    }
-
-    /** The commits of the programs that have trained the models asked for. */
-    String commits() {
-        return String.join(", ", commits);
     }
 }

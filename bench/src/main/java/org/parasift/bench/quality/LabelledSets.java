@@ -28,8 +28,6 @@ public record LabelledSets(Map<String, String> of, List<String> names) {
     /** Articles on other subjects. */
     static final String OTHER = "articles-other";
 
-    private static final Set<String> ON_SUBJECT = Set.of(DEV, "articles", "drawn", "geopolitics");
-
     public LabelledSets {
         of = Map.copyOf(of);
         names = List.copyOf(names);
@@ -58,15 +56,6 @@ public record LabelledSets(Map<String, String> of, List<String> names) {
                 .map(row -> of.getOrDefault(row.article().id(), ""))
                 .collect(Collectors.toSet()));
         return new LabelledSets(of, List.copyOf(names));
-    }
-
-    /** Whether the labels of a set are those of geopolitics; else they say what belongs to the story, whatever it is about. */
-    static boolean isOnSubject(String set) {
-        return ON_SUBJECT.contains(set);
-    }
-
-    boolean isOnSubject(Example row) {
-        return isOnSubject(of.getOrDefault(row.article().id(), ""));
     }
 
     boolean has(String set, Example row) {

@@ -67,7 +67,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
         NewsData others = all.withoutSites(sites).withoutClusters(clusters);
         NewsData data = all.with(
                 others.labelled(), others.pages(), all.withoutClusters(clusters).raw(), all.headlines());
-        return NewsTrainer.fit(data, NewsSettings.USUAL, SEED);
+        return NewsTrainer.fit(data, NewsSettings.USUAL.anySubject(), SEED);
     }
 
     private Corpus articles() throws IOException {
@@ -119,15 +119,15 @@ public record LabellingRun(Path folder, int splits, int draws) {
         List<Split> done = new ArrayList<>();
         for (int split = 1; split <= splits; split++) {
             done.add(split(model, articles, sizes, split));
-            progress.accept("division " + split + " of " + splits);
+            progress.accept("split " + split + " of " + splits);
         }
         return new ScoreReport(
                 "labelling",
                 "What chosen articles teach",
                 List.of(curve(sizes, done), ends(done)),
                 articles.hashes(),
-                articles.articles().size() + " articles, divided " + splits + " times; " + draws
-                        + " random draws each");
+                articles.articles().size() + " articles, " + splits + " random splits, " + draws
+                        + " random draws per split");
     }
 
     private Split split(Model model, Corpus all, List<Integer> sizes, int number) {
@@ -225,9 +225,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
         }
         return new Table(
                 "Chosen or at random",
-                "F1 of spam and average precision on articles held out, means over all divisions. The goal is that chosen"
-                        + " articles are worth twice as many at random; the last column counts the divisions in which they are, by"
-                        + " average precision.",
+                "",
                 "labelled articles | F1, chosen | F1, random | F1, twice as many random | precision, chosen"
                         + " | precision, random | precision, twice as many random | goal reached",
                 rows);
@@ -246,7 +244,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
         }
         return new Table(
                 "When to stop",
-                "After how many chosen articles the last quarter of them changed next to nothing, and what F1 was then.",
+                "",
                 "division | F1 before | stop after | F1 there | F1 with all articles labelled",
                 rows);
     }

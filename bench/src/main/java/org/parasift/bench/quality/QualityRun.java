@@ -5,149 +5,100 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
-import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
-import org.parasift.train.news.ContextTraining;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.CrossValidation;
+import org.parasift.train.news.HeldOutSets;
 import org.parasift.train.news.LabelFiles;
 import org.parasift.train.news.NewsData;
 import org.parasift.train.news.NewsDataReader;
+import org.parasift.train.news.NewsDecisions;
 import org.parasift.train.news.NewsFolds;
 
 /**
- * Fits news models without a fifth of the data each, and asks them about that fifth: once by article, once by site. One
- * more, made of everything, is asked about data that never trains: the seeds and pages of other collections.
+ * Cross-validates the built-in paragraph model by site. A model fitted on all data is also scored on the seeds and on pages from
+ * other collections, neither of which is trained on.
  *
- * @param labels of its raw articles
- * @param folds into which the data is cut
- * @param threads models that are fitted at a time
- * @param seed of folds, splices and bootstraps
- * @param kept the folder in which models are kept for the next run, if they are
+ * @param folder the data folder
+ * @param labels the label files for its articles
+ * @param seeds the folder of seed articles
+ * @param folds the number of folds
+ * @param threads the number of models to fit in parallel
+ * @param seed the random seed for folds, splices and bootstraps
+ * @param kept the folder that caches models between runs, if any
  */
 public record QualityRun(
         Path folder, LabelFiles labels, Path seeds, int folds, int threads, long seed, Optional<Path> kept) {
-    private static final double[] MUST_BY_ARTICLE = {0.93, 0.98, 0.992, 0.90};
-    private static final double[] GOAL_BY_ARTICLE = {0.95, 0.988, 0.995, 0.94};
-    private static final double[] MUST_BY_SITE = {0.905, 0.96, 0.991, 0.81};
-    private static final double[] GOAL_BY_SITE = {0.93, 0.972, 0.994, 0.87};
-    private static final Map<String, double[]> SPLICED = Map.of(
-            TestSplices.UNRELATED, new double[] {0.90, 0.97},
-            TestSplices.GEOPOLITICAL, new double[] {0.50, 0.70},
-            TestSplices.TAIL, new double[] {0.98, 0.99},
-            TestSplices.REPEATED, new double[] {0.95, 0.99});
-
     /**
-     * Fits and asks.
+     * Trains and scores the models.
      *
-     * @param speed of classifying with the built-in model on one thread, in MB/s, if it was measured
-     * @param recipe by which models are trained
-     * @param ablation whether the recipe is compared by site with those that lack a part of it
-     * @param commit of this program
-     * @param progress told what is being done
+     * @param recipe the training settings
+     * @param ablation whether to also train without each part of the recipe
+     * @param progress receives a message before each step
+     * @return the report
      * @throws IOException if the data cannot be read
      */
-    public ScoreReport run(
-            Optional<Measurement> speed,
-            RecipeVariants recipe,
-            boolean ablation,
-            String commit,
-            Consumer<String> progress)
-            throws IOException {
+    public ScoreReport run(RecipeVariants recipe, boolean ablation, Consumer<String> progress) throws IOException {
         progress.accept("reading " + folder);
         NewsData all = NewsDataReader.read(folder, labels);
         LabelledSets sets = LabelledSets.read(folder, labels, all.labelled());
-        NewsData data = HeldOutPools.withoutTestHeadlines(all);
-        KeptModels models = new KeptModels(
-                kept,
-                String.join("\n", all.hashes().toString(), recipe.text(), folds + " folds, seed " + seed),
-                commit);
-        NewsFolds sites = NewsFolds.bySite(data, folds, seed);
-        List<Model> withoutSite = models.get("site", folds + 1, () -> {
-            ContextTraining context = context(sites, recipe, progress);
-            List<Model> fitted = new ArrayList<>(context.heldOut(progress).models());
-            progress.accept("a model made of everything");
-            fitted.add(recipe.usual().apply(all).withSecondTrees(context.fit()));
-            return fitted;
-        });
-        CrossValidation bySite = CrossValidation.of(sites, withoutSite.subList(0, folds));
-        NewsFolds articles = NewsFolds.byArticle(data, folds, seed);
-        CrossValidation byArticle =
-                CrossValidation.of(articles, models.get("article", folds, () -> context(articles, recipe, progress)
-                        .heldOut(progress)
-                        .models()));
-        CrossFit cross = CrossFit.of(bySite);
-        List<ValidationResults> questions = List.of(
-                ValidationResults.of(byArticle, cross, sets, seed), ValidationResults.of(bySite, cross, sets, seed));
-        ValidationResults remembering = ValidationResults.of(bySite.remembering(), cross, sets, seed);
-        ParagraphClassifier whole = ParagraphClassifier.of(cross.all().applyTo(withoutSite.get(folds)));
+        NewsFolds sites = NewsFolds.bySite(all, folds, seed);
+        List<Model> models = new KeptModels(kept, BuiltInTraining.fingerprint(sites, recipe.settings(), seed))
+                .get(
+                        "site",
+                        folds + 1,
+                        () -> BuiltInTraining.models(sites, recipe.settings(), seed, threads, progress));
+        CrossValidation bySite = CrossValidation.of(sites, models.subList(0, folds));
+        NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite);
+        ValidationResults results = new ValidationResults(bySite, decisions, sets, seed);
+        UnseenData unseen = new UnseenData(ParagraphClassifier.of(decisions.applyTo(models.get(folds))), seed);
+        Map<String, List<Prediction>> main = HeldOutSets.read(folder, all).predict(bySite, decisions);
 
-        Targets targets = new Targets();
-        targets.question(questions.get(0), MUST_BY_ARTICLE, GOAL_BY_ARTICLE);
-        targets.question(questions.get(1), MUST_BY_SITE, GOAL_BY_SITE);
         List<Table> tables = new ArrayList<>();
-        progress.accept("spliced articles");
-        Table spliced = spliced(questions, all, targets);
-        progress.accept("whole articles of other topics");
-        Table topics = WholeArticles.table(questions, targets);
-        for (ValidationResults question : questions) {
-            targets.atMost(
-                    "calibration error (ECE), " + LabelledSets.DEV + " " + question.name(),
-                    0.02,
-                    0.01,
-                    question.scores(LabelledSets.DEV).calibrationError());
-        }
-        Table seedTable = new UnseenData(whole, seed).seeds(CorpusReader.readSeeds(seeds), targets);
-        speed.ifPresent(measured -> targets.row(
-                "classify with the built-in model, one thread, MB/s of text",
-                20,
-                60,
-                new Estimate(measured.value(), measured.low(), measured.high())));
-        tables.add(targets.table());
-        if (Files.exists(folder.resolve("fresh-pages.csv"))) {
-            tables.add(new RecentTexts(folder, questions.get(1), questions.get(0)).table());
-        }
-        tables.add(DetailTables.sets(questions, remembering));
-        tables.add(DetailTables.thresholds(questions));
-        tables.add(spliced);
-        tables.add(topics);
-        tables.add(WholeArticles.topicByTopic(questions.get(1)));
-        tables.add(DetailTables.kinds(questions));
-        tables.add(seedTable);
+        tables.add(DetailTables.metrics(
+                        "Held-out sites", "Articles and pages that were not selected for their content.", main, seed)
+                .withChart("Spam F1, higher is better", "F1", "Classifier", "Set"));
+        tables.add(DetailTables.metrics(
+                "Training label files",
+                "Except for articles-dev, articles-other and drawn, these articles were selected for being difficult.",
+                results.bySet(),
+                seed));
+        tables.add(DetailTables.kinds(main));
+        tables.add(spliced(results, all));
+        tables.add(unseen.seeds(CorpusReader.readSeeds(seeds)));
         Path pages = folder.resolve("pages-eval.csv");
         if (Files.exists(pages)) {
-            progress.accept("pages of other collections");
-            tables.add(new UnseenData(whole, seed).pages(CorpusReader.readCsv(pages, CsvColumns.USUAL), known(all)));
+            progress.accept("pages from other collections");
+            tables.add(unseen.pages(CorpusReader.readCsv(pages, CsvColumns.USUAL), known(all)));
         }
         if (ablation) {
-            CrossValidation firstScores = CrossValidation.of(
+            CrossValidation first = CrossValidation.of(
                     sites,
                     bySite.models().stream().map(QualityRun::withoutSecondTrees).toList());
-            ValidationResults alone = ValidationResults.of(firstScores, CrossFit.of(firstScores), sets, seed);
+            ValidationResults alone = new ValidationResults(first, NewsDecisions.ofBuiltIn(first), sets, seed);
             tables.add(Ablation.table(alone, all, recipe.others(sets), threads, progress));
         }
-        tables.add(DetailTables.worst(questions.get(1)));
-        return new ScoreReport(
-                "quality",
-                "How right the news model is",
-                tables,
-                all.hashes(),
-                describe(all, sets) + "; models trained on commit " + models.commits());
-    }
-
-    private ContextTraining context(NewsFolds cut, RecipeVariants recipe, Consumer<String> progress) {
-        return new ContextTraining(CrossValidation.fit(cut, recipe.usual(), threads, progress), seed);
+        tables.add(DetailTables.worst(results));
+        SpamScores older = SpamScores.of(main.values().iterator().next(), seed);
+        return new ScoreReport("quality", "Accuracy of the built-in model", tables, all.hashes(), describe(all, sets))
+                .withFinding(String.format(
+                        Locale.ROOT,
+                        "On older articles from held-out sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
+                        older.f1().value(),
+                        100 * older.kept().value()));
     }
 
     private static Model withoutSecondTrees(Model model) {
@@ -156,7 +107,7 @@ public record QualityRun(
         return model.smoothing().map(first::with).orElse(first);
     }
 
-    /** The articles and pages whose labels a model made of everything knows. */
+    /** Sketches the articles and pages that trained the final model. */
     private static Sketches known(NewsData data) {
         return Sketches.of(Stream.concat(data.labelled().stream(), data.pages().stream())
                 .map(Example::article)
@@ -164,51 +115,25 @@ public record QualityRun(
                 .toList());
     }
 
-    private Table spliced(List<ValidationResults> questions, NewsData all, Targets targets) {
+    private Table spliced(ValidationResults results, NewsData all) {
         List<List<Object>> rows = new ArrayList<>();
-        List<TestSplices> generators = List.of(TestSplices.values());
-        for (ValidationResults question : questions) {
-            double threshold = question.threshold(ValidationResults.KEPT);
-            for (TestSplices generator : generators) {
-                question.spliced(generator, all).forEach((kind, predictions) -> {
-                    Estimate found = question.share(threshold, predictions);
-                    double[] wanted = SPLICED.get(kind);
-                    if (wanted != null && question.heldOut().folds().name().equals("site")) {
-                        targets.row(
-                                "splices " + generator.title + ", by site, " + kind + " found at 99.5 % kept",
-                                wanted[0],
-                                wanted[1],
-                                found);
-                    }
-                    rows.add(List.of(
-                            generator.title,
-                            question.name(),
-                            kind.equals(TestSplices.TITLE) ? kind + " dropped" : kind,
-                            predictions.size(),
-                            found,
-                            question.share(0.5, predictions)));
-                });
-            }
+        StringBuilder text =
+                new StringBuilder("Text from unrelated articles, inserted into held-out articles of " + LabelledSets.DEV
+                        + " by generators that are not used in training. Dropping a true title is an error.");
+        for (TestSplices generator : TestSplices.values()) {
+            results.spliced(generator, all)
+                    .forEach((kind, predictions) ->
+                            rows.add(List.of(generator.title, kind, predictions.size(), results.dropped(predictions))));
+            text.append(" " + generator.title + ": " + generator.description + ".");
         }
-        String text = "Foreign parts put into held-out articles of " + LabelledSets.DEV
-                + ", scored by the fold's model that has seen"
-                + " neither host nor donor; none of these generators trains. ";
-        for (TestSplices generator : generators) {
-            text += generator.title + ": " + generator.description + ". ";
-        }
-        return new Table(
-                "Spliced articles",
-                text + "True titles dropped are a cost.",
-                "generator | question | kind | rows | found at 99.5 % kept | found at an even chance",
-                rows);
+        return new Table("Spliced articles", text.toString(), "Generator | Kind | Rows | Dropped", rows);
     }
 
     private String describe(NewsData all, LabelledSets sets) {
         long counted = all.labelled().stream().filter(Example::counts).count();
-        return counted + " labelled rows (" + String.join(", ", sets.names()) + "), "
-                + all.pages().stream().filter(Example::counts).count() + " rows of pages, "
-                + all.raw().size() + " articles without labels, "
-                + all.headlines().size()
-                + " headlines (half of them kept from the folds' models); " + folds + " folds, seed " + seed;
+        return counted + " labelled paragraphs (" + String.join(", ", sets.names()) + "), "
+                + all.pages().stream().filter(Example::counts).count() + " lines of pages, "
+                + all.raw().size() + " unlabelled articles, " + all.headlines().size() + " headlines; "
+                + folds + " folds, seed " + seed;
     }
 }

@@ -43,7 +43,7 @@ public final class RecipeVariants {
 
     /** The recipe itself; if {@code quick} with few trees and splices, which is a smoke test. */
     public static RecipeVariants of(long seed, boolean quick) {
-        NewsSettings usual = NewsSettings.USUAL;
+        NewsSettings usual = NewsSettings.BUILT_IN;
         if (!quick) {
             return new RecipeVariants(usual, seed);
         }
@@ -73,9 +73,8 @@ public final class RecipeVariants {
                 trees.lambda());
     }
 
-    /** Makes a model by the recipe. */
-    public Function<NewsData, Model> usual() {
-        return by(settings);
+    NewsSettings settings() {
+        return settings;
     }
 
     /** The settings as text. */

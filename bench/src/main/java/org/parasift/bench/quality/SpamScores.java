@@ -11,13 +11,13 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.news.NewsData;
 
-/** How well predictions tell spam, as tables show it: scores with their 95 % intervals. */
+/** Metrics for the spam label, with 95% intervals. */
 record SpamScores(Scores scores) {
     static SpamScores of(List<Prediction> predictions, long seed) {
         return new SpamScores(Scores.of(NewsData.LABELS, predictions, seed));
     }
 
-    /** Of the two rules beside which every model is shown, by their titles. */
+    /** Scores the two rule-based baselines, by title. */
     static Map<String, SpamScores> ofRules(List<Example> rows, long seed) {
         Map<String, List<Prediction>> predictions = Baselines.predictions(NewsData.LABELS, rows);
         Map<String, SpamScores> scores = new LinkedHashMap<>();
@@ -57,10 +57,6 @@ record SpamScores(Scores scores) {
 
     Estimate averagePrecision() {
         return estimate(scores.averagePrecision(), "averagePrecision");
-    }
-
-    Estimate recallAtKept() {
-        return estimate(scores.recallAtKept(), "recallAtKept");
     }
 
     Estimate calibrationError() {

@@ -15,16 +15,16 @@ import org.parasift.train.eval.Evaluation;
 import org.parasift.train.news.NewsData;
 
 /**
- * Scores a model that was trained on everything, and beside it the built-in one, on data that never trains.
+ * Scores the final model on data that is never trained on.
  *
- * @param classifier with calibration and thresholds
- * @param seed of the bootstrap
+ * @param classifier the model, with calibration and thresholds
+ * @param seed the random seed for the bootstrap
  */
 record UnseenData(ParagraphClassifier classifier, long seed) {
     private static final int MOST_NAMES = 20;
 
-    /** The seeds, by the built-in model too: how many on-topic paragraphs stay, how many of spam go, the blurb among them. */
-    Table seeds(Corpus seeds, Targets targets) {
+    /** Counts the correct decisions on the seeds, for this model and the built-in one. */
+    Table seeds(Corpus seeds) {
         List<List<Object>> rows = new ArrayList<>();
         for (boolean builtIn : List.of(true, false)) {
             ParagraphClassifier asked = builtIn ? ParagraphClassifier.builtIn() : classifier;
@@ -36,8 +36,7 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
             int missed = (int) wrong.stream().filter(NewsData::isSpam).count();
             int dropped = spam - missed;
             int kept = rest - (wrong.size() - missed);
-            boolean blurb = wrong.stream().noneMatch(row -> row.kind().equals("blurb"));
-            String who = builtIn ? "the built-in model" : "a model made of everything in this run";
+            String who = builtIn ? "built-in" : "trained in this run";
             rows.add(List.of(
                     who,
                     kept + " of " + rest,
@@ -45,19 +44,11 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
                     wrong.stream()
                             .map(row -> row.article().id() + " " + row.paragraph() + " " + row.kind())
                             .collect(Collectors.joining("; "))));
-            boolean all = kept == rest && blurb;
-            targets.count(
-                    "the seeds with " + who + ": kept, dropped",
-                    rest + ", " + (spam - 1) + " with the blurb",
-                    rest + ", " + spam,
-                    kept + ", " + dropped + (blurb ? "" : " without the blurb"),
-                    all && dropped >= spam - 1,
-                    all && dropped == spam);
         }
         return new Table(
-                "The seeds",
-                "Never trained on. The model of this run is calibrated by its folds by site.",
-                "by | on-topic kept | spam dropped | wrong",
+                "Seeds",
+                "The seeds are not trained on, but the recipe was developed with them in view.",
+                "Model | On-topic kept | Spam dropped | Errors",
                 rows);
     }
 
@@ -65,7 +56,7 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
         return asked.classify(row.article()).get(row.paragraph()).decision() == Decision.DROP;
     }
 
-    /** Pages of other collections beside the rules; near-copies of what trained are left out. */
+    /** Compares the model with the baselines on pages from other collections, excluding near-duplicates of training data. */
     Table pages(Corpus pages, Sketches known) {
         Set<String> copies = new HashSet<>(known.copies(pages.articles()));
         List<Example> unseen = pages.counted().stream()
@@ -73,17 +64,21 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
                 .toList();
         List<List<Object>> rows = new ArrayList<>();
         SpamScores.ofRules(unseen, seed).forEach((rule, scores) -> rows.add(figures(rule, scores, "–")));
-        ParagraphClassifier any = ParagraphClassifier.of(classifier.model().anySubject());
-        SpamScores own = SpamScores.of(Evaluation.predictions(any, NewsData.LABELS, unseen), seed);
-        rows.add(figures("model, any subject", own, own.averagePrecision()));
+        SpamScores own = SpamScores.of(
+                Evaluation.predictions(classifier, NewsData.LABELS, unseen).stream()
+                        .map(row ->
+                                row.decided(NewsData.LABELS, classifier.model().policy()))
+                        .toList(),
+                seed);
+        rows.add(figures("Parasift", own, own.averagePrecision()));
         String some = copies.stream().sorted().limit(MOST_NAMES).collect(Collectors.joining(", "));
         return new Table(
-                "Pages of other collections",
-                "pages-eval.csv, never trained on; on-topic is the main text of the page, whatever its subject. Left out as"
-                        + " near-copies of articles or pages with labels: " + copies.size() + " of "
+                "Pages from other collections",
+                "In pages-eval.csv, on-topic means the main text of a page. Excluded as near-duplicates of training data: "
+                        + copies.size() + " of "
                         + pages.articles().size() + (copies.isEmpty() ? "" : ": ") + some
                         + (copies.size() > MOST_NAMES ? " …" : "") + ".",
-                "who | rows | spam | F1 | precision | recall | on-topic kept | average precision",
+                "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Average precision",
                 rows);
     }
 

@@ -15,23 +15,16 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.BuiltInTraining;
 import org.parasift.train.news.LabelFiles;
-import org.parasift.train.news.NewsData;
-import org.parasift.train.news.NewsDataReader;
 import org.parasift.train.news.NewsPreset;
-import org.parasift.train.news.NewsSettings;
 import org.parasift.train.news.RawArticle;
 
-/** Trains news models: the built-in one from its data, or one by the same recipe from a user's articles. */
+/** Trains news models: the built-in model from its data, or a first-stage model from a user's articles. */
 record NewsTraining(Console console, long seed, Path output) {
-    /** Makes the built-in model from its data, and says whether it is the one that is built in. */
+    /** Trains the built-in model and reports whether the result equals the one in this build. */
     int shipped(Path folder) throws IOException {
         XGBoostLibrary.require();
         console.say("reading " + folder);
-        NewsData data = NewsDataReader.read(folder, labelFiles());
-        console.say(Figures.count(data.labelled().size(), "labelled paragraph") + ", "
-                + Figures.count(data.raw().size(), "article") + " without labels; this takes minutes");
-        Model model = BuiltInTraining.run(data, NewsSettings.USUAL, seed, 1, console::say)
-                .model();
+        Model model = BuiltInTraining.run(folder, labelFiles(), seed, console::say);
         ModelOption.write(console, model, output);
         console.describe(wrote(model) + "built in  " + comparison(model) + "\n", OutputOptions.isDash(output));
         return ExitCode.DONE;
@@ -57,7 +50,7 @@ record NewsTraining(Console console, long seed, Path output) {
         }
     }
 
-    /** The recipe of the built-in model on labelled articles and a folder of others. */
+    /** Trains the news preset on labelled and unlabelled articles. */
     int preset(Corpus corpus, List<String> unlabelled) throws IOException {
         XGBoostLibrary.require();
         List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled);

@@ -42,6 +42,7 @@ public final class ArticleOutcomes {
     private long forSubject;
     private long whole;
     private long otherLanguage;
+    private long errorPages;
 
     /** With the share of its text below which an article is kept whole; 0 if none is. */
     public ArticleOutcomes(double least) {
@@ -57,7 +58,7 @@ public final class ArticleOutcomes {
     public Outcome add(List<Verdict> verdicts) {
         var outcome = org.parasift.classify.Outcome.of(verdicts, least);
         tally(outcome, verdicts);
-        return Outcome.valueOf(outcome.name());
+        return outcome == org.parasift.classify.Outcome.ERROR_PAGE ? Outcome.EMPTIED : Outcome.valueOf(outcome.name());
     }
 
     /** Counts a cleaned article. */
@@ -69,6 +70,7 @@ public final class ArticleOutcomes {
         switch (outcome) {
             case USUAL -> {}
             case UNKNOWN_LANGUAGE -> otherLanguage++;
+            case ERROR_PAGE -> errorPages++;
             case KEPT_WHOLE -> whole++;
             case EMPTIED -> {
                 emptied++;
@@ -104,6 +106,9 @@ public final class ArticleOutcomes {
     /** Says how many articles have lost how much, and what keeps them. */
     public synchronized void tell(Console console) {
         tellLanguages(console);
+        if (errorPages > 0) {
+            console.complain("removed " + Figures.count(errorPages, "error, bot-check or region-block page"));
+        }
         if (whole > 0) {
             console.complain(Figures.count(whole, "article") + " kept whole: too little would have been left");
         }

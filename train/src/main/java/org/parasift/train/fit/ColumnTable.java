@@ -6,8 +6,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Training data of {@link TreeFitter}: rows of numbers in named columns, each row with a label, 0 or 1, and a weight. Hidden columns
- * are 0 in all rows, so that no tree splits on them. For one thread.
+ * Holds the training data of {@link TreeFitter}: weighted rows of dense features with binary labels. Hidden columns are
+ * set to 0 so that no tree splits on them. Not thread-safe.
  */
 public final class ColumnTable {
     private final List<String> columns;
@@ -18,12 +18,21 @@ public final class ColumnTable {
     @SuppressWarnings("ArrayRecordComponent") // numbers for this package alone, which compares none
     record Row(float[] values, int label, float weight) {}
 
-    /** An empty table over columns, none of them hidden. */
+    /**
+     * Creates an empty table.
+     *
+     * @param columns the column names
+     */
     public ColumnTable(List<String> columns) {
         this(columns, Pattern.compile("(?!)"));
     }
 
-    /** An empty table over columns; those whose whole name matches {@code hiddenNames} are hidden. */
+    /**
+     * Creates an empty table with hidden columns.
+     *
+     * @param columns the column names
+     * @param hiddenNames matches the whole name of each hidden column
+     */
     public ColumnTable(List<String> columns, Pattern hiddenNames) {
         this.columns = List.copyOf(columns);
         this.hidden = IntStream.range(0, columns.size())
@@ -32,9 +41,11 @@ public final class ColumnTable {
     }
 
     /**
-     * Adds a copy of a row; a row of weight 0 is left out.
+     * Adds a copy of a row.
      *
-     * @param second whether its label is 1
+     * @param row the values
+     * @param second whether the label is 1
+     * @param weight the weight; a row of weight 0 is skipped
      */
     public void add(float[] row, boolean second, float weight) {
         if (!(weight >= 0)) {
@@ -50,9 +61,17 @@ public final class ColumnTable {
         }
     }
 
-    /** Adds all rows of another table over the same columns. */
+    /**
+     * Adds all rows of another table.
+     *
+     * @param other a table with the same columns
+     */
     public void addAll(ColumnTable other) {
-        other.rows.forEach(row -> add(row.values, row.label == 1, row.weight));
+        if (hidden.length == 0) {
+            rows.addAll(other.rows);
+        } else {
+            other.rows.forEach(row -> add(row.values, row.label == 1, row.weight));
+        }
     }
 
     public int size() {
@@ -61,6 +80,14 @@ public final class ColumnTable {
 
     List<String> columns() {
         return columns;
+    }
+
+    /** Lists the columns that a tree can split on, and always the first, since XGBoost requires one. */
+    int[] varyingColumns() {
+        return IntStream.range(0, columns.size())
+                .filter(c -> c == 0
+                        || rows.stream().anyMatch(row -> Float.compare(row.values[c], rows.get(0).values[c]) != 0))
+                .toArray();
     }
 
     List<Row> rows() {

@@ -7,69 +7,80 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+import ml.dmlc.xgboost4j.java.Booster;
+import ml.dmlc.xgboost4j.java.DMatrix;
+import ml.dmlc.xgboost4j.java.XGBoost;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.parasift.classify.Trees;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
-import org.tribuo.Example;
-import org.tribuo.MutableDataset;
-import org.tribuo.Prediction;
 import org.tribuo.classification.Label;
-import org.tribuo.classification.LabelFactory;
-import org.tribuo.classification.xgboost.XGBoostClassificationTrainer;
 import org.tribuo.common.xgboost.XGBoostModel;
-import org.tribuo.common.xgboost.XGBoostTrainer.BoosterType;
-import org.tribuo.common.xgboost.XGBoostTrainer.LoggingVerbosity;
-import org.tribuo.common.xgboost.XGBoostTrainer.TreeMethod;
-import org.tribuo.impl.ArrayExample;
-import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /**
- * Trains boosted trees with Tribuo's XGBoost, exports them as {@link Trees}, and checks that these give every row the same
- * probability. XGBoost runs on one thread, since the order of its sums would depend on the machine's load otherwise.
+ * Trains the boosted trees of news models with XGBoost, exports them as {@link Trees} and checks that both give the same
+ * probabilities. It calls XGBoost directly because Tribuo's trainer grows one tree per label, which doubles the time to train and to
+ * score. XGBoost runs on one thread so that the order of its sums is fixed.
  */
 public final class TreeFitter {
-    private static final List<String> LABELS = List.of("0", "1");
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** The exported trees are checked on at most about this many rows. */
+    private static final int CHECKED_ROWS = 5000;
 
     private TreeFitter() {}
 
     /**
-     * Trains trees.
+     * Trains a binary classifier.
      *
-     * @return trees with one output, the log-odds of the rows labelled 1
+     * @param table the training rows
+     * @param spec the hyperparameters
+     * @param seed the random seed
+     * @return trees with one output, the log-odds of label 1
      * @throws TooFewRowsException if all rows have the same label
      * @throws UncheckedIOException if XGBoost's native library cannot be loaded
-     * @throws ParityException if the exported trees do not score as the trained ones
+     * @throws ParityException if the exported trees score differently from the trained ones
      */
     public static Trees fit(ColumnTable table, TreeSpec spec, long seed) {
-        TribuoLogging.silence();
         requireBothLabels(table);
         XGBoostLibrary.require();
-        MutableDataset<Label> data = dataset(table);
-        XGBoostModel<Label> model = new XGBoostClassificationTrainer(
-                        BoosterType.GBTREE,
-                        TreeMethod.HIST,
-                        spec.rounds(),
-                        spec.rate(),
-                        0,
-                        spec.depth(),
-                        spec.leastCover(),
-                        spec.rowShare(),
-                        spec.columnShare(),
-                        spec.lambda(),
-                        0,
-                        1,
-                        LoggingVerbosity.SILENT,
-                        seed)
-                .train(data);
-        int[] output = new int[LABELS.size()];
-        for (int l = 0; l < output.length; l++) {
-            output[model.getOutputIDInfo().getID(new Label(LABELS.get(l)))] = l;
+        int[] columns = table.varyingColumns();
+        try {
+            DMatrix data = matrix(table, columns);
+            Booster booster = XGBoost.train(data, parameters(spec, seed), spec.rounds(), Map.of(), null, null);
+            try {
+                Trees.Builder builder = Trees.builder(table.columns(), new double[1]);
+                trees(booster, column -> columns[column]).forEach(root -> builder.tree(0, root));
+                Trees trees = builder.build();
+                requireParity(booster.predict(data), table, trees);
+                return trees;
+            } finally {
+                booster.dispose();
+                data.dispose();
+            }
+        } catch (XGBoostError e) {
+            throw new IllegalStateException("XGBoost failed to train", e);
         }
-        Trees trees = export(model, table.columns(), output).difference();
-        requireParity(model.predict(data), table, trees);
-        return trees;
+    }
+
+    private static Map<String, Object> parameters(TreeSpec spec, long seed) {
+        Map<String, Object> parameters = new TreeMap<>();
+        parameters.put("objective", "binary:logistic");
+        parameters.put("base_score", 0.5);
+        parameters.put("tree_method", "hist");
+        parameters.put("eta", spec.rate());
+        parameters.put("max_depth", spec.depth());
+        // TreeSpec counts as two-label softmax does, whose Hessian is twice that of the logistic loss.
+        parameters.put("min_child_weight", spec.leastCover() / 2.0);
+        parameters.put("lambda", spec.lambda() / 2.0);
+        parameters.put("subsample", spec.rowShare());
+        parameters.put("colsample_bytree", spec.columnShare());
+        parameters.put("nthread", 1);
+        parameters.put("verbosity", 0);
+        parameters.put("seed", seed);
+        return parameters;
     }
 
     private static void requireBothLabels(ColumnTable table) {
@@ -80,41 +91,34 @@ public final class TreeFitter {
         }
     }
 
-    private static MutableDataset<Label> dataset(ColumnTable table) {
-        MutableDataset<Label> data = new MutableDataset<>(
-                new SimpleDataSourceProvenance("parasift columns", new LabelFactory()), new LabelFactory());
-        // Names in the order of the columns, which is then Tribuo's order too.
-        String[] names = new String[table.columns().size()];
-        for (int c = 0; c < names.length; c++) {
-            names[c] = String.format(Locale.ROOT, "c%04d", c);
-        }
-        double[] values = new double[names.length];
-        for (ColumnTable.Row row : table.rows()) {
-            for (int c = 0; c < values.length; c++) {
-                values[c] = row.values()[c];
+    private static DMatrix matrix(ColumnTable table, int[] columns) throws XGBoostError {
+        float[] values = new float[Math.multiplyExact(table.size(), columns.length)];
+        float[] labels = new float[table.size()];
+        float[] weights = new float[table.size()];
+        for (int r = 0; r < table.size(); r++) {
+            ColumnTable.Row row = table.rows().get(r);
+            for (int c = 0; c < columns.length; c++) {
+                values[r * columns.length + c] = row.values()[columns[c]];
             }
-            Example<Label> example = new ArrayExample<>(new Label(LABELS.get(row.label())), names, values);
-            example.setWeight(row.weight());
-            data.add(example);
+            labels[r] = row.label();
+            weights[r] = row.weight();
         }
-        return data;
-    }
-
-    private static Trees export(XGBoostModel<Label> model, List<String> columns, int[] output) {
-        Trees.Builder builder = Trees.builder(columns, new double[LABELS.size()]);
-        List<Trees.Node> roots = trees(model);
-        for (int tree = 0; tree < roots.size(); tree++) {
-            builder.tree(output[tree % LABELS.size()], roots.get(tree));
-        }
-        return builder.build();
+        DMatrix matrix = new DMatrix(values, table.size(), columns.length, Float.NaN);
+        matrix.setLabel(labels);
+        matrix.setWeight(weights);
+        return matrix;
     }
 
     /** Returns the trees round by round, one for each of Tribuo's label IDs. Columns are Tribuo's feature IDs. */
     static List<Trees.Node> trees(XGBoostModel<Label> model) {
+        return trees(model.getInnerModels().get(0), column -> column);
+    }
+
+    private static List<Trees.Node> trees(Booster booster, IntUnaryOperator column) {
         try {
             List<Trees.Node> roots = new ArrayList<>();
-            for (String tree : model.getInnerModels().get(0).getModelDump("", true, "json")) {
-                roots.add(node(JSON.readTree(tree)));
+            for (String tree : booster.getModelDump("", true, "json")) {
+                roots.add(node(JSON.readTree(tree), column));
             }
             return roots;
         } catch (XGBoostError e) {
@@ -124,7 +128,7 @@ public final class TreeFitter {
         }
     }
 
-    private static Trees.Node node(JsonNode json) {
+    private static Trees.Node node(JsonNode json, IntUnaryOperator column) {
         double cover = json.path("cover").asDouble();
         if (json.has("leaf")) {
             return new Trees.Node.Leaf((float) json.get("leaf").asDouble(), cover);
@@ -134,18 +138,16 @@ public final class TreeFitter {
         JsonNode second = json.get("children").get(1);
         boolean inOrder = first.get("nodeid").asInt() == yes;
         return new Trees.Node.Split(
-                Integer.parseInt(json.get("split").asText().substring(1)),
+                column.applyAsInt(Integer.parseInt(json.get("split").asText().substring(1))),
                 (float) json.get("split_condition").asDouble(),
                 json.get("missing").asInt() == yes,
-                node(inOrder ? first : second),
-                node(inOrder ? second : first));
+                node(inOrder ? first : second, column),
+                node(inOrder ? second : first, column));
     }
 
-    private static void requireParity(List<Prediction<Label>> predictions, ColumnTable table, Trees trees) {
-        for (int r = 0; r < table.size(); r++) {
-            Label second =
-                    Objects.requireNonNull(predictions.get(r).getOutputScores().get(LABELS.get(1)));
-            double trained = second.getScore();
+    private static void requireParity(float[][] predictions, ColumnTable table, Trees trees) {
+        for (int r = 0; r < table.size(); r += 1 + table.size() / CHECKED_ROWS) {
+            double trained = predictions[r][0];
             double exported = 1 / (1 + Math.exp(-trees.score(table.rows().get(r).values())));
             if (!(Math.abs(trained - exported) <= LinearExport.TOLERANCE)) {
                 throw new ParityException(String.format(

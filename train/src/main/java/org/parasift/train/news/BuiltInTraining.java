@@ -1,59 +1,174 @@
 package org.parasift.train.news;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
 import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.Fitter;
+import org.parasift.train.topic.TopicData;
+import org.parasift.train.topic.TopicTraining;
 
 /**
- * Trains the built-in model. Cross-validation by site gives the predictions from which calibration and thresholds are learned;
- * then the model is fitted on all data. The same data, settings and seed give the same model.
+ * Trains the built-in model. Cross-validation by site provides the training rows of the second stage and the predictions from which
+ * calibration and thresholds are learned. The same data, settings and seed give the same model at any thread count.
  */
 public final class BuiltInTraining {
+    /** The manifest key under which the models of {@link #models} record their {@link #fingerprint}. */
+    public static final String FINGERPRINT = "bench.madeFrom";
+
     private static final int FOLDS = 5;
+    private static final int THREADS = 2;
+
+    /** The system property that names a folder for the fold models, which {@code bench quality --models} can then reuse. */
+    private static final String FOLD_MODELS = "parasift.foldModels";
 
     private BuiltInTraining() {}
 
     /**
-     * The model and its scores.
+     * A trained model with its cross-validation results.
      *
-     * @param model fitted on everything
-     * @param heldOut predictions for labelled rows of sites that the predicting model had not seen, put through the
-     *     calibration that was learned from all of them
-     * @param scores of those whose articles were not chosen for what they hold
+     * @param model the model fitted on all data
+     * @param heldOut calibrated predictions for labelled rows, each from a model trained without the row's site
+     * @param scores metrics over the articles that were not selected for their content
      */
     public record Result(Model model, List<Prediction> heldOut, Scores scores) {
+        /** Copies the predictions. */
         public Result {
             heldOut = List.copyOf(heldOut);
         }
     }
 
     /**
-     * Trains the model.
+     * Trains the built-in model and records its metrics on {@link HeldOutSets} in the manifest.
      *
-     * @param threads models that are fitted at a time; changes nothing else
-     * @param progress told what has been done
+     * @param folder the data folder; see {@link NewsDataReader}
+     * @param labels the project's label files
+     * @param seed the random seed
+     * @param progress receives a message after each step, and the metrics
+     * @return the model, including its topic model
+     * @throws IOException if the data cannot be read
+     */
+    public static Model run(Path folder, LabelFiles labels, long seed, Consumer<String> progress) throws IOException {
+        NewsData data = NewsDataReader.read(folder, labels);
+        progress.accept("training on " + data.labelled().size() + " paragraphs of articles and "
+                + data.pages().size() + " lines of pages; this takes several minutes");
+        NewsFolds folds = NewsFolds.bySite(data, FOLDS, seed);
+        List<Model> models = models(folds, NewsSettings.BUILT_IN, seed, THREADS, progress);
+        String keep = System.getProperty(FOLD_MODELS);
+        for (int i = 0; keep != null && i < models.size(); i++) {
+            ModelFile.write(
+                    models.get(i), Files.createDirectories(Path.of(keep)).resolve("site-" + (i + 1) + ".psm"));
+        }
+        CrossValidation bySite = CrossValidation.of(folds, models.subList(0, FOLDS));
+        Model model =
+                finish(bySite, models.get(FOLDS), NewsSettings.BUILT_IN, seed).model();
+        Map<String, String> manifest = new TreeMap<>(model.manifest());
+        HeldOutSets.read(folder, data)
+                .predict(bySite, NewsDecisions.ofBuiltIn(bySite))
+                .forEach((set, rows) -> {
+                    Scores scores = Scores.of(NewsData.LABELS, rows, seed);
+                    String metrics = String.format(
+                            Locale.ROOT,
+                            "spam F1 %.3f, on-topic recall %.4f",
+                            scores.label(NewsData.SPAM).f1(),
+                            scores.kept());
+                    manifest.put("scores.set." + set.replace(' ', '-'), metrics);
+                    progress.accept("held-out sites, " + set + ": " + metrics);
+                });
+        Optional<Path> topicLabels = labels.topicFolder();
+        if (topicLabels.isPresent() && Files.exists(folder.resolve(TopicData.POOL))) {
+            TopicData topics = TopicData.training(folder, topicLabels.get());
+            model = model.withTopicModel(TopicTraining.fit(topics.articles(), seed))
+                    .withGolden(Fitter.GOLDEN);
+            manifest.putAll(TopicTraining.manifest(topics));
+        } else {
+            progress.accept(
+                    "warning: the model has no topic filter, because " + TopicData.POOL + " or its labels are missing");
+        }
+        return model.withManifest(manifest);
+    }
+
+    /**
+     * Trains a model with other data or settings.
+     *
+     * @param data the training data
+     * @param settings the hyperparameters
+     * @param seed the random seed
+     * @param threads the number of folds to train in parallel
+     * @param progress receives a message after each step
+     * @return the model and its cross-validation results
      */
     public static Result run(NewsData data, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
-        CrossValidation bySite = CrossValidation.fit(
-                NewsFolds.bySite(data, FOLDS, seed), part -> NewsTrainer.fit(part, settings, seed), threads, progress);
-        ContextTraining context = new ContextTraining(bySite, seed);
-        CrossValidation anySubject = context.heldOut(progress).anySubject();
-        NewsDecisions decisions = NewsDecisions.of(anySubject);
+        NewsFolds folds = NewsFolds.bySite(data, FOLDS, seed);
+        List<Model> models = models(folds, settings, seed, threads, progress);
+        return finish(
+                CrossValidation.of(folds, models.subList(0, FOLDS)).anySubject(), models.get(FOLDS), settings, seed);
+    }
+
+    /**
+     * Trains both stages for each fold and for all data.
+     *
+     * @param folds the folds by site
+     * @param settings the hyperparameters
+     * @param seed the random seed
+     * @param threads the number of folds to train in parallel
+     * @param progress receives a message after each step
+     * @return uncalibrated models: one per fold, then the one fitted on all data
+     */
+    public static List<Model> models(
+            NewsFolds folds, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
+        NewsData data = folds.data();
+        UnsupervisedKnowledge known = UnsupervisedKnowledge.learn(data, settings, seed);
+        progress.accept("learned word vectors");
+        ForkJoinTask<Model> whole = ForkJoinTask.adapt(() -> NewsTrainer.fit(data, known, settings, seed));
+        if (threads > 1) {
+            whole = whole.fork();
+        }
+        CrossValidation first = CrossValidation.fit(
+                folds, part -> NewsTrainer.fit(part, known.forFolds(), settings, seed), threads, progress);
+        Model firstStage = threads > 1 ? whole.join() : whole.invoke();
+        ContextTraining context = new ContextTraining(first, seed);
+        List<Model> models = new ArrayList<>(context.heldOut(progress).models());
+        models.add(firstStage.withSecondTrees(context.fit()));
+        Map<String, String> manifest = Map.of(FINGERPRINT, fingerprint(folds, settings, seed));
+        return models.stream().map(model -> model.withManifest(manifest)).toList();
+    }
+
+    /**
+     * Describes the inputs of a training run.
+     *
+     * @param folds the folds by site
+     * @param settings the hyperparameters
+     * @param seed the random seed
+     * @return text that differs if the data, settings, number of folds or seed differ
+     */
+    public static String fingerprint(NewsFolds folds, NewsSettings settings, long seed) {
+        return folds.data().hashes() + "\n" + settings + "\n" + folds.folds() + " folds, seed " + seed;
+    }
+
+    private static Result finish(CrossValidation bySite, Model whole, NewsSettings settings, long seed) {
+        NewsData data = bySite.folds().data();
+        NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite);
         List<Prediction> heldOut =
-                anySubject.predictions().stream().map(decisions::applyTo).toList();
-        // Scores are those of articles that were not selected for their content, which would bias them.
+                bySite.predictions().stream().map(decisions::applyTo).toList();
         List<Prediction> unselected = heldOut.stream()
                 .filter(prediction ->
                         !data.chosen().contains(prediction.example().article().id()))
                 .toList();
         Scores scores = Scores.of(NewsData.LABELS, unselected, seed);
-        progress.accept("a model made of everything");
         Model model = decisions
-                .applyTo(NewsTrainer.fit(data, settings, seed).withSecondTrees(context.fit()))
+                .applyTo(whole)
                 .withManifest(manifest(data, settings, scores, seed))
                 .withGolden(Fitter.GOLDEN);
         return new Result(model, heldOut, scores);

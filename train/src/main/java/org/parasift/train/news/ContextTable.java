@@ -1,14 +1,13 @@
 package org.parasift.train.news;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ContextRows;
 import org.parasift.classify.Model;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.ColumnTable;
 
@@ -18,7 +17,8 @@ import org.parasift.train.fit.ColumnTable;
  */
 final class ContextTable {
     /** Columns that depend on words: the first scores include them already, and with them trees learn single sites by heart. */
-    private static final Pattern HIDDEN = Pattern.compile("(text:|cues:|position:|memory:|shape:folded).*");
+    private static final Pattern HIDDEN =
+            Pattern.compile("(text:(spam|headline|other-subjects)|cues:|position:|memory:|shape:folded).*");
 
     /**
      * In an article with {@code n} times as many lines of spam as of the story, a line of the story has the weight {@code n}, up to
@@ -33,6 +33,7 @@ final class ContextTable {
     private static final int EASY_SHARE = 10;
 
     private static final float EASY_SPAM = -5;
+    private static final float OBVIOUS_SPAM = 4;
     private static final float EASY_FOREIGN = -4;
 
     /** Weight of prose of other stories, which is rare even in the synthetic articles and known nowhere else. */
@@ -40,6 +41,8 @@ final class ContextTable {
 
     /** Weight of the story's own prose in real articles, where it is learned against that of others. */
     private static final float WEIGHT_OF_OWN = 0.5f;
+
+    private static final float WEIGHT_OF_WEB_PROSE = 0.05f;
 
     private final ContextRows context;
     private final ColumnTable siteSpam;
@@ -74,6 +77,11 @@ final class ContextTable {
         add(rows, weight, WEIGHT_OF_OWN, false);
     }
 
+    /** Adds web pages, whose noisier labels count less for both scores. */
+    void addWebPages(List<Example> rows, ToDoubleFunction<Example> weight) {
+        add(rows, weight, WEIGHT_OF_WEB_PROSE, false);
+    }
+
     /** Adds articles with paragraphs of other stories in them. */
     void addSpliced(List<Example> rows, double weight) {
         add(rows, row -> weight, 1, true);
@@ -86,26 +94,28 @@ final class ContextTable {
 
     private void add(List<Example> rows, ToDoubleFunction<Example> weight, float ownWeight, boolean spliced) {
         Map<String, Double> balance = balance(rows);
-        @Nullable Article open = null;
-        for (Example row : rows) {
-            if (!row.counts()) {
-                continue;
-            }
-            if (!row.article().equals(open)) {
-                open = row.article();
-                context.open(open);
-            }
-            float[] numbers = context.row(row.paragraph());
-            boolean spam = NewsData.isSpam(row);
-            boolean isEasy = numbers[firstScore] < EASY_SPAM;
-            easy += isEasy ? 1 : 0;
-            if (!isEasy || easy % EASY_SHARE == 0) {
-                double times = spam ? 1 : balance.getOrDefault(row.article().id(), 1.0);
-                siteSpam.add(numbers, spam, (float) (weight.applyAsDouble(row) * times * (isEasy ? EASY_SHARE : 1)));
-            }
-            boolean foreign = spliced && row.kind().equals(SyntheticArticles.BLURB);
-            if (foreign || !spam) {
-                addForeign(numbers, foreign, ownWeight);
+        for (List<Example> article : Example.byArticle(rows).values()) {
+            context.open(article.get(0).article());
+            // Joined lines are one training row, which is on-topic if any of them is.
+            Map<Integer, Example> joined = new LinkedHashMap<>();
+            article.stream()
+                    .filter(Example::counts)
+                    .forEach(row -> joined.merge(
+                            context.group(row.paragraph()), row, (old, next) -> NewsData.isSpam(old) ? next : old));
+            for (Example row : joined.values()) {
+                float[] numbers = context.row(row.paragraph());
+                boolean spam = NewsData.isSpam(row);
+                boolean isEasy = spam ? numbers[firstScore] > OBVIOUS_SPAM : numbers[firstScore] < EASY_SPAM;
+                easy += isEasy ? 1 : 0;
+                if (!isEasy || easy % EASY_SHARE == 0) {
+                    double times = spam ? 1 : balance.getOrDefault(row.article().id(), 1.0);
+                    siteSpam.add(
+                            numbers, spam, (float) (weight.applyAsDouble(row) * times * (isEasy ? EASY_SHARE : 1)));
+                }
+                boolean foreign = spliced && row.kind().equals(SyntheticArticles.BLURB);
+                if (foreign || !spam) {
+                    addForeign(numbers, foreign, ownWeight);
+                }
             }
         }
     }

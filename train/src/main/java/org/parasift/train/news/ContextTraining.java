@@ -2,12 +2,15 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
 import org.parasift.train.corpus.Example;
@@ -17,21 +20,24 @@ import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.fit.TreeSpec;
 
 /**
- * Trains the trees that judge the paragraphs of a text a second time, by what the first scores say of their surroundings
- * (stacking). First scores of a row come from a model that has not seen its site, as they do for new texts.
+ * Trains the second-stage model by stacking. Each row's first-stage scores come from a model trained without its site.
  */
 public final class ContextTraining {
-    private static final TreeSpec TREES = new TreeSpec(100, 5, 0.1, 0.8, 0.5, 5, 5);
+    private static final TreeSpec SITE_SPAM = new TreeSpec(220, 5, 0.1, 0.8, 0.4, 2, 5);
+    private static final TreeSpec FOREIGN_PROSE = new TreeSpec(70, 5, 0.14, 0.8, 0.4, 5, 5);
 
     /** Synthetic articles and pages for each fold: {@link SyntheticPages}, {@link SyntheticLayouts}, {@link SyntheticArticles}. */
     private static final int PAGES = 300;
 
     private static final int LAYOUTS = 500;
     private static final int SPLICES = 1000;
+    private static final int DAMAGED = 1600;
 
-    private static final double WEIGHT_OF_SPLICES = 0.06;
-    private static final double WEIGHT_OF_LAYOUTS = 0.2;
+    private static final double WEIGHT_OF_SPLICES = 0.08;
+    private static final double WEIGHT_OF_LAYOUTS = 0.25;
     private static final double WEIGHT_OF_PAGES = 0.15;
+    private static final double WEIGHT_OF_DAMAGED = 0.15;
+    private static final double WEIGHT_OF_WEB = 0.15;
 
     /** Kinds of spam that is spam in any article. */
     private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
@@ -44,7 +50,7 @@ public final class ContextTraining {
 
     private final CrossValidation first;
     private final List<String> columns;
-    private final List<ContextTable> tables = new ArrayList<>();
+    private final List<ContextTable> tables;
     private final long seed;
 
     /**
@@ -53,39 +59,56 @@ public final class ContextTraining {
      */
     private double[] base = {0, 0};
 
-    /** Computes the first scores of all held-out rows, fold by fold. */
+    private @Nullable Fitted whole;
+
+    /**
+     * Extracts the second-stage rows of every fold.
+     *
+     * @param first the cross-validated first stage
+     * @param seed the random seed
+     */
     public ContextTraining(CrossValidation first, long seed) {
         this.first = first;
         this.seed = seed;
         this.columns = first.models().get(0).secondColumns();
         NewsFolds folds = first.folds();
-        SiteWeights sites =
-                new SiteWeights(Stream.concat(folds.data().labelled().stream(), folds.data().pages().stream())
-                        .toList());
-        for (int fold = 0; fold < folds.folds(); fold++) {
-            ContextTable table = new ContextTable(first.models().get(fold));
-            table.add(folds.labelled(fold), sites::of);
-            table.add(folds.pages(fold), sites::of);
-            addSynthetic(table, fold);
-            tables.add(table);
-        }
+        NewsData labelled = folds.data().withoutWebPages();
+        SiteWeights sites = new SiteWeights(Stream.concat(labelled.labelled().stream(), labelled.pages().stream())
+                .toList());
+        SiteWeights webSites = new SiteWeights(folds.data().pages());
+        tables = IntStream.range(0, folds.folds())
+                .parallel()
+                .mapToObj(fold -> {
+                    Map<Boolean, List<Example>> isWeb =
+                            folds.pages(fold).stream().collect(Collectors.partitioningBy(WebPages::contains));
+                    ContextTable table = new ContextTable(first.models().get(fold));
+                    table.add(folds.labelled(fold), sites::of);
+                    table.add(isWeb.getOrDefault(false, List.of()), sites::of);
+                    table.addWebPages(isWeb.getOrDefault(true, List.of()), row -> WEIGHT_OF_WEB * webSites.of(row));
+                    addSynthetic(table, fold);
+                    return table;
+                })
+                .toList();
     }
 
     /** Trees for each of the two second scores. */
     private record Fitted(Trees siteSpam, Trees foreignProse) {}
 
     /**
-     * The same cross-validation with second trees, which have not seen the rows of their fold either.
+     * Cross-validates the second stage. It also fits an offset for each score, which corrects the extra weight of story
+     * lines in training.
      *
-     * <p>Lines of a story have a higher weight in training, which lowers the second scores of all lines. A base added to each score
-     * corrects that. Calibration could not: it would change the score for other subjects too, which has no such bias.
+     * @param progress receives a message when the trees are trained
+     * @return the same folds, with second-stage trees trained without each fold
      */
     public CrossValidation heldOut(Consumer<String> progress) {
-        List<Fitted> fitted = new ArrayList<>();
-        for (int fold = 0; fold < tables.size(); fold++) {
-            fitted.add(fit(fold));
-            progress.accept("second trees, fold " + (fold + 1) + " of " + tables.size());
-        }
+        List<Fitted> all = IntStream.range(-1, tables.size())
+                .parallel()
+                .mapToObj(this::fit)
+                .toList();
+        progress.accept("trained the second stage for " + tables.size() + " folds");
+        whole = all.get(0);
+        List<Fitted> fitted = all.subList(1, all.size());
         base = new double[] {NEVER, 0};
         base = new double[] {0, -bar(heldOut(fitted, Model::anySubject))};
         base[0] = NewsDecisions.shift(heldOut(fitted, Model::anySubject));
@@ -111,9 +134,9 @@ public final class ContextTraining {
                         .toList());
     }
 
-    /** Trees trained on the rows of all folds, with the base that {@link #heldOut} has found. */
+    /** {@return the trees trained on all folds, with the offsets that {@link #heldOut} found} */
     public Trees fit() {
-        return trees(fit(-1));
+        return trees(whole == null ? fit(-1) : whole);
     }
 
     private Trees trees(Fitted fitted) {
@@ -124,17 +147,19 @@ public final class ContextTraining {
     }
 
     private Fitted fit(int without) {
-        return new Fitted(fit(without, ContextTable::siteSpam), fit(without, ContextTable::foreignProse));
+        return new Fitted(
+                fit(without, ContextTable::siteSpam, SITE_SPAM),
+                fit(without, ContextTable::foreignProse, FOREIGN_PROSE));
     }
 
-    private Trees fit(int without, Function<ContextTable, ColumnTable> part) {
+    private Trees fit(int without, Function<ContextTable, ColumnTable> part, TreeSpec spec) {
         ColumnTable all = new ColumnTable(columns);
         for (int fold = 0; fold < tables.size(); fold++) {
             if (fold != without) {
                 all.addAll(part.apply(tables.get(fold)));
             }
         }
-        return TreeFitter.fit(all, TREES, seed);
+        return TreeFitter.fit(all, spec, seed);
     }
 
     /** Adds synthetic articles and pages, made of the articles and pages of the fold. */
@@ -155,7 +180,11 @@ public final class ContextTraining {
         long own = seed + fold;
         table.addSpliced(SyntheticArticles.make(pool, SPLICES, own), WEIGHT_OF_SPLICES);
         table.add(SyntheticLayouts.make(pool, siteLines, LAYOUTS, own), row -> WEIGHT_OF_LAYOUTS);
-        NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
+        table.add(
+                SyntheticDamage.make(held, DAMAGED, own),
+                row -> row.kind().equals(SyntheticDamage.FOCUS) ? 1 : WEIGHT_OF_DAMAGED);
+        NewsData withTitles =
+                all.with(held.labelled(), held.pages(), all.raw(), titles).withoutWebPages();
         table.addPages(SyntheticPages.make(withTitles, PAGES, own), WEIGHT_OF_PAGES);
     }
 }

@@ -11,21 +11,21 @@ import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.text.Article;
+import org.parasift.text.MarkdownText;
 import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
 
 /**
- * The data that news models are trained on. That of the built-in model is model-labelled.
+ * The training data of a news model.
  *
- * @param labelled rows of labelled articles, with their sites; the rows that do not count among them
- * @param pages labelled rows of whole pages, on whatever subject: with more of the site around the story than articles have
- * @param raw articles without labels
- * @param headlines headlines, of whatever subject
- * @param clickbait those of them that are of anything but politics
- * @param cluster for each article's id the number of its cluster of near-duplicates, over labelled articles, pages and raw articles
- * @param chosen the ids of labelled articles that were chosen for what they hold, not as they come: they train, but say
- *     nothing about how frequent spam is
- * @param hashes SHA-256 of every file that was read
+ * @param labelled the rows of labelled articles, including uncertain ones
+ * @param pages the labelled rows of whole pages on any topic
+ * @param raw unlabelled articles
+ * @param headlines headlines on any topic
+ * @param clickbait the headlines that are clickbait
+ * @param cluster the near-duplicate cluster of each article ID
+ * @param chosen the IDs of articles selected for their content, which are excluded from calibration
+ * @param hashes the SHA-256 hash of every file read
  */
 public record NewsData(
         List<Example> labelled,
@@ -36,10 +36,10 @@ public record NewsData(
         Map<String, Integer> cluster,
         Set<String> chosen,
         SortedMap<String, String> hashes) {
-    /** The label of what does not belong to the article. */
+    /** The label of boilerplate. */
     public static final String SPAM = "spam";
 
-    /** The label of what does. */
+    /** The label of story text. */
     public static final String ON_TOPIC = "on-topic";
 
     /** All labels, sorted. */
@@ -84,6 +84,24 @@ public record NewsData(
     /** The same without some clusters of near-duplicates. */
     public NewsData withoutClusters(Set<Integer> clusters) {
         return without(site -> false, clusters);
+    }
+
+    /** Returns the data with Markdown syntax removed from the labelled texts, as a classifier removes it. */
+    NewsData withoutMarkdown() {
+        return with(plain(labelled), plain(pages), raw, headlines);
+    }
+
+    private static List<Example> plain(List<Example> rows) {
+        Map<String, Article> plain = new HashMap<>();
+        return rows.stream()
+                .map(row -> row.in(plain.computeIfAbsent(row.article().id(), id -> MarkdownText.plain(row.article()))))
+                .toList();
+    }
+
+    /** Returns the data without the pages labelled by {@link WebPages}. */
+    NewsData withoutWebPages() {
+        return with(
+                labelled, pages.stream().filter(row -> !WebPages.contains(row)).toList(), raw, headlines);
     }
 
     /** The same with other sites of labelled and raw articles, by the article's id and its site. */

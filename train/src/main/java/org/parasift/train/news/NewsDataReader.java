@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import org.parasift.text.Article;
-import org.parasift.text.MarkdownText;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -35,10 +35,10 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.io.Decompression;
 
 /**
- * Reads the data of the built-in model: a folder with {@code articles-dev.csv}, {@code articles-other.csv},
- * {@code pages-train.csv}, {@code headlines.csv} and {@code articles-raw.jsonl.gz}, with {@code fresh-articles.csv} and
- * {@code fresh-pages.csv} where there are any, and label files without text, which name paragraphs of the raw articles and
- * of the pages.
+ * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
+ * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv} and {@code articles-raw.jsonl.gz}. It may contain
+ * {@code fresh-articles.csv}, {@code fresh-pages.csv} and web pages in {@code html/}. Label files refer to its
+ * paragraphs by article ID and index.
  */
 public final class NewsDataReader {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,17 +52,23 @@ public final class NewsDataReader {
     /** Stands for a line of invisible marks, which label files count. */
     private static final String INVISIBLE = "-";
 
+    /** The label file whose rows replace labels in the data folder's own files. */
+    private static final String REVISED = "revised.csv";
+
+    private static final List<String> WEB_PAGES = List.of("html/html-dev.jsonl.xz", "html/html-extra.jsonl.xz");
+
     private final TreeMap<String, String> hashes = new TreeMap<>();
 
     private NewsDataReader() {}
 
     /**
-     * Reads everything.
+     * Reads a data folder.
      *
-     * @param folder where the data is
-     * @param labels of raw articles
-     * @throws InputException if something is not as it should be
-     * @throws IOException if reading fails
+     * @param folder the folder
+     * @param labels the label files
+     * @return the data
+     * @throws InputException if a file is invalid
+     * @throws IOException if a file cannot be read
      */
     public static NewsData read(Path folder, LabelFiles labels) throws IOException {
         return new NewsDataReader().all(folder, labels);
@@ -88,6 +94,10 @@ public final class NewsDataReader {
         List<Example> pagesRead = new ArrayList<>();
         Set<String> chosen = new HashSet<>();
         for (Path file : labelFiles.paragraphs()) {
+            if (file.endsWith(REVISED)) {
+                revise(labelled, file);
+                continue;
+            }
             List<Example> rows = labels(file, sources, chosen);
             rows.forEach(row -> {
                 chosen.add(row.article().id());
@@ -97,6 +107,16 @@ public final class NewsDataReader {
         // Labels of a label file replace those that the collection gives the same page.
         pages.stream().filter(row -> !chosen.contains(row.article().id())).forEach(pagesRead::add);
         pagesRead.addAll(fresh(folder.resolve("fresh-pages.csv")));
+        for (String name : WEB_PAGES) {
+            if (Files.exists(folder.resolve(name))) {
+                List<JsonNode> records = new ArrayList<>();
+                jsonLines(folder.resolve(name), (page, line) -> records.add(page));
+                pagesRead.addAll(records.parallelStream()
+                        .filter(page -> page.path("language").asText().equals("en"))
+                        .flatMap(page -> WebPages.rows(page).stream())
+                        .toList());
+            }
+        }
         List<Example> headlines = csv(folder.resolve("headlines.csv"), CsvColumns.USUAL.withLabel("kind"));
         Set<String> clickbait = headlines.stream()
                 .filter(row -> row.label().equals("clickbait"))
@@ -111,6 +131,17 @@ public final class NewsDataReader {
                 NewsData.clusters(labelled, pagesRead, raw),
                 chosen,
                 hashes);
+    }
+
+    private void revise(List<Example> rows, Path file) throws IOException {
+        LabelTable table = LabelTable.read(file);
+        hashes.put(file.getFileName().toString(), table.hash());
+        Map<String, LabelTable.Row> revised = new HashMap<>();
+        table.rows().forEach(row -> revised.put(row.article() + " " + row.paragraph(), row));
+        rows.replaceAll(row -> {
+            LabelTable.Row label = revised.get(row.article().id() + " " + row.paragraph());
+            return label == null ? row : row.labelled(label.label(), label.kind(), label.sure());
+        });
     }
 
     /** An article that label files may name, and its site. */
@@ -133,7 +164,7 @@ public final class NewsDataReader {
         return corpus.examples();
     }
 
-    /** Texts of the last years whose licence permits it, without the marks of Markdown; none without the file. */
+    /** Reads the recent texts whose licence permits training, or none if the file does not exist. */
     private List<Example> fresh(Path file) throws IOException {
         if (!Files.exists(file)) {
             return List.of();
@@ -143,10 +174,8 @@ public final class NewsDataReader {
                 .filter(row -> row.site().equals("none"))
                 .map(row -> row.article().id())
                 .collect(Collectors.toSet());
-        Map<Article, Article> plain = new HashMap<>();
         return csv(file, CsvColumns.USUAL).stream()
                 .filter(row -> !unlicensed.contains(row.article().id()))
-                .map(row -> row.in(plain.computeIfAbsent(row.article(), MarkdownText::plain)))
                 .toList();
     }
 
@@ -165,39 +194,44 @@ public final class NewsDataReader {
     }
 
     private List<RawArticle> raw(Path file) throws IOException {
+        List<RawArticle> articles = new ArrayList<>();
+        jsonLines(file, (json, line) -> {
+            if (!json.path("id").isTextual() || !json.path("text").isTextual()) {
+                throw new InputException(file.toString(), line, "no id or no text", "an object with both on each line");
+            }
+            List<String> paragraphs = json.path("text")
+                    .asText()
+                    .lines()
+                    .filter(paragraph -> !paragraph.isBlank())
+                    .map(paragraph -> ParagraphSplitter.trim(paragraph).isEmpty() ? INVISIBLE : paragraph)
+                    .toList();
+            if (!paragraphs.isEmpty()) {
+                articles.add(new RawArticle(
+                        Article.of(json.path("id").asText(), paragraphs),
+                        json.path("site").asText(),
+                        json.path("topic").asText(),
+                        json.path("title").asText().strip()));
+            }
+        });
+        return articles;
+    }
+
+    /** Passes each record of a JSON Lines file, which may be compressed, to a consumer along with its line number. */
+    private void jsonLines(Path file, ObjLongConsumer<JsonNode> consumer) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         hashes.put(file.getFileName().toString(), Hashes.sha256(bytes));
-        List<RawArticle> articles = new ArrayList<>();
         long line = 0;
         try (BufferedReader reader = new BufferedReader(new InputStreamReader(
                 Decompression.open(new ByteArrayInputStream(bytes), file.toString(), Decompression.USUAL_RATIO),
                 StandardCharsets.UTF_8.newDecoder()))) {
             for (String text = reader.readLine(); text != null; text = reader.readLine()) {
-                line++;
-                JsonNode json = JSON.readTree(text);
-                if (!json.path("id").isTextual() || !json.path("text").isTextual()) {
-                    throw new InputException(file.toString(), line, "no id or no text", "an object with both a line");
-                }
-                List<String> paragraphs = json.path("text")
-                        .asText()
-                        .lines()
-                        .filter(paragraph -> !paragraph.isBlank())
-                        .map(paragraph -> ParagraphSplitter.trim(paragraph).isEmpty() ? INVISIBLE : paragraph)
-                        .toList();
-                if (!paragraphs.isEmpty()) {
-                    articles.add(new RawArticle(
-                            Article.of(json.path("id").asText(), paragraphs),
-                            json.path("site").asText(),
-                            json.path("topic").asText(),
-                            json.path("title").asText().strip()));
-                }
+                consumer.accept(JSON.readTree(text), ++line);
             }
         } catch (CharacterCodingException e) {
             throw new InputException(file.toString(), line + 1, "not UTF-8", "UTF-8");
         } catch (JacksonException e) {
-            throw new InputException(file.toString(), line, "not JSON", "an object a line");
+            throw new InputException(file.toString(), line + 1, "not JSON", "one object per line");
         }
-        return articles;
     }
 
     /** The same articles with the subjects that their labels give. */

@@ -2,25 +2,27 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.Tuning;
 import org.parasift.train.fit.PlattScaling;
 
 /**
- * The calibration of a news model by Platt's method, and its thresholds of KEEP, REVIEW and DROP. Both are
- * learned from predictions for rows of sites that the predicting models had not seen ({@link NewsFolds#bySite}): a model
- * is too sure of the sites that it knows.
+ * The Platt calibration and decision thresholds of a news model. Both are learned from held-out sites, because a model
+ * is overconfident on the sites it was trained on.
  *
- * @param calibration of the probability of spam
- * @param policy over calibrated probabilities
+ * @param calibration the calibration of the spam probability
+ * @param policy the thresholds on calibrated probabilities
  */
 public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy) {
-    /** The share of on-topic paragraphs that is not dropped, shown with {@link Tuning#CONFIDENCE}. */
+    /** The on-topic recall that the drop threshold must reach on held-out rows. */
     public static final double KEPT = 0.99;
+
+    /** The on-topic recall of the built-in model on held-out rows, as a point estimate. */
+    private static final double BUILT_IN_KEPT = 0.995;
 
     private static final double EVEN = 0.5;
 
@@ -30,25 +32,29 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
     /** Probabilities are held this far from 0 and 1, where log-odds are infinite. */
     private static final double CERTAIN = 1e-9;
 
-    private static final long SEED = 1;
-
     /**
-     * Learns from articles held out. Those that were chosen for what they hold are left out.
+     * Learns from the held-out articles that were not selected for their content.
      *
-     * @param heldOut {@linkplain CrossValidation#anySubject whatever the subject}: labels say what belongs to the story
+     * @param heldOut cross-validation {@linkplain CrossValidation#anySubject without a topic filter}
+     * @return the decisions
      */
     public static NewsDecisions of(CrossValidation heldOut) {
+        return of(unselected(heldOut));
+    }
+
+    private static List<Prediction> unselected(CrossValidation heldOut) {
         NewsData data = heldOut.folds().data();
-        return of(heldOut.predictions().stream()
+        return heldOut.predictions().stream()
                 .filter(prediction ->
                         !data.chosen().contains(prediction.example().article().id()))
-                .toList());
+                .toList();
     }
 
     /**
-     * Learns from predictions of rows held out.
+     * Learns from held-out predictions.
      *
-     * @param heldOut without calibration; of both labels
+     * @param heldOut uncalibrated predictions for rows of both labels
+     * @return the decisions
      */
     public static NewsDecisions of(List<Prediction> heldOut) {
         double[] margin = new double[heldOut.size()];
@@ -60,12 +66,24 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         Calibration.Platt calibration = PlattScaling.fit(margin, truth);
         List<Prediction> calibrated = new ArrayList<>();
         heldOut.forEach(prediction -> calibrated.add(calibrated(prediction, calibration)));
-        DecisionPolicy promised = Tuning.of(
-                        NewsData.LABELS, calibrated, new Tuning.MinKept(KEPT), Optional.empty(), SEED)
-                .policy();
-        // What is more probably on-topic is not dropped, even if the share to be kept would allow it.
-        double drop = Math.max(EVEN, promised.drop());
-        return new NewsDecisions(calibration, new DecisionPolicy(promised.dropLabel(), REVIEW, drop));
+        // A paragraph that is more probably on-topic is never dropped, even if the recall would allow it.
+        double drop = Math.max(EVEN, Tuning.thresholdByRow(NewsData.LABELS, calibrated, new Tuning.MinKept(KEPT)));
+        return new NewsDecisions(calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, drop));
+    }
+
+    /**
+     * Learns the calibration and thresholds of the built-in model.
+     *
+     * @param heldOut cross-validation by site, without a topic filter
+     * @return the decisions
+     */
+    public static NewsDecisions ofBuiltIn(CrossValidation heldOut) {
+        List<Prediction> rows = unselected(heldOut);
+        NewsDecisions usual = of(rows);
+        double drop = Scores.thresholdKeeping(
+                NewsData.LABELS, rows.stream().map(usual::applyTo).toList(), BUILT_IN_KEPT);
+        return new NewsDecisions(
+                usual.calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, Math.max(drop, usual.policy.drop())));
     }
 
     /** What must be added to uncalibrated log-odds so that 0 is an even chance. */
@@ -74,12 +92,22 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         return platt.intercept() / platt.slope();
     }
 
-    /** The model with this calibration and these thresholds. */
+    /**
+     * Sets a model's calibration and thresholds.
+     *
+     * @param model the model
+     * @return the calibrated model
+     */
     public Model applyTo(Model model) {
         return model.with(calibration).with(policy);
     }
 
-    /** The prediction with this calibration. */
+    /**
+     * Calibrates a prediction.
+     *
+     * @param prediction an uncalibrated prediction
+     * @return the calibrated prediction, with the more probable label
+     */
     public Prediction applyTo(Prediction prediction) {
         return calibrated(prediction, calibration);
     }

@@ -26,23 +26,24 @@ import org.parasift.token.Tailoring;
 import org.parasift.train.fit.TreeSpec;
 
 /**
- * The settings that a news model is trained with. The usual settings were chosen by cross-validation by site on the training data.
+ * The hyperparameters of a news model's first stage. The defaults were selected by cross-validation by site.
  *
- * @param trees how the trees are grown
- * @param splices the number of spliced articles, of which teasers and repeats are learned
+ * @param trees the boosting parameters for the boilerplate score
+ * @param splices the number of synthetic articles from which teasers and repeats are learned
  * @param spliceWeight the weight of their rows
- * @param repeatWeight the weight of those that repeat something; titles where they belong weigh 1
- * @param teaserWeight the weight of those that are headlines of other stories
- * @param foreign how foreign prose is found; empty if it is not looked for
- * @param selfWeight the weight of paragraphs of articles without labels of which a first model is sure, where the words of
- *     site spam are learned; 0 for none
- * @param subject how articles on other subjects are told; empty if any subject will do
- * @param words of the lexicon at most
- * @param dimensions of the vectors of words
- * @param epochs in which the vectors learn to tell articles apart; 0 for none
- * @param textFeatures of the text scores at most
- * @param memory whether it counts in how many of the articles without labels a line stands
- * @param leftOut families, by the first word of their lines, that are not used; for ablations
+ * @param repeatWeight the weight of their repeats
+ * @param teaserWeight the weight of their teasers
+ * @param foreign the score for text from unrelated articles, if any
+ * @param subject the tree score for off-topic articles, if any
+ * @param selfWeight the weight of confidently predicted unlabelled paragraphs; 0 disables self-training
+ * @param words the maximum size of the lexicon
+ * @param dimensions the length of the word vectors
+ * @param epochs the number of epochs of contrastive training; 0 disables it
+ * @param textFeatures the maximum number of text score features, doubled with auxiliary scores
+ * @param memory whether to count the unlabelled articles that contain each line
+ * @param leftOut the feature families to omit, for ablations
+ * @param auxiliaryScores whether to train the text scores for web pages, comments, notices and error pages, which the
+ *     second stage uses
  */
 public record NewsSettings(
         TreeSpec trees,
@@ -58,7 +59,8 @@ public record NewsSettings(
         int epochs,
         int textFeatures,
         boolean memory,
-        Set<String> leftOut) {
+        Set<String> leftOut,
+        boolean auxiliaryScores) {
     private static final WordGrams WORDS = new WordGrams(Orders.of(1, 2), true);
     private static final Weighting WORD_WEIGHTS = new Weighting(Weighting.Tf.COUNT, false, true);
 
@@ -66,7 +68,7 @@ public record NewsSettings(
     static final String HEADLINE_SCORE = "headline";
     static final String SUBJECT_SCORE = "other-subjects";
 
-    /** The usual settings. */
+    /** The default settings. */
     public static final NewsSettings USUAL = new NewsSettings(
             new TreeSpec(120, 5, 0.13, 0.8, 0.4, 2, 2),
             2400,
@@ -83,17 +85,19 @@ public record NewsSettings(
             false,
             Set.of());
 
+    /** The settings of the built-in model. Topics are left to a separate article-level model. */
+    public static final NewsSettings BUILT_IN = USUAL.anySubject().withAuxiliaryScores();
+
     /**
-     * How prose of other stories is found: by trees of its own, which learn it from spliced articles, with the prose of
-     * labelled ones against it, and do not see what tells site spam; for what is rare must not cost what is frequent. Their
-     * score is moved by an offset, which says how sure it must be to speak up, and is then multiplied.
+     * The settings of the trees that detect text from unrelated articles. They are a separate ensemble so that this
+     * rare class does not cost accuracy on boilerplate.
      *
-     * @param trees how they are grown
-     * @param splices the number of spliced articles
-     * @param weight of their rows
-     * @param offset by which the score is lowered, in log-odds; less than 0 to raise it
-     * @param factor by which it is multiplied after that
-     * @param step what each further paragraph of a run of such prose adds to the score before the factor, in log-odds, see {@link
+     * @param trees the boosting parameters
+     * @param splices the number of synthetic articles
+     * @param weight the weight of their rows
+     * @param offset the log-odds subtracted from the score
+     * @param factor the multiplier applied after the offset
+     * @param step the log-odds added for each further paragraph in a run; see {@link
      *     org.parasift.classify.RunSmoothing}
      */
     public record Foreign(TreeSpec trees, int splices, float weight, double offset, double factor, double step) {
@@ -106,12 +110,11 @@ public record NewsSettings(
     }
 
     /**
-     * How articles are told that are not about the model's subject, geopolitics: by trees that see how much the
-     * article's words are those of other subjects. They learn from the subjects of articles without labels.
+     * The settings of the trees that detect off-topic articles. The built-in model uses a topic model instead.
      *
-     * @param trees how they are grown
-     * @param offset by which their score is lowered, in log-odds
-     * @param factor by which it is multiplied after that; below 1 it leaves more of the order to the other scores
+     * @param trees the boosting parameters
+     * @param offset the log-odds subtracted from the score
+     * @param factor the multiplier applied after the offset
      */
     public record Subject(TreeSpec trees, double offset, double factor) {
         public Subject {
@@ -128,29 +131,87 @@ public record NewsSettings(
         leftOut = Collections.unmodifiableSet(new TreeSet<>(leftOut)); // sorted: it is printed
     }
 
-    /** The same for articles on any subject. */
+    /** Creates settings without auxiliary text scores. */
+    public NewsSettings(
+            TreeSpec trees,
+            int splices,
+            float spliceWeight,
+            float repeatWeight,
+            float teaserWeight,
+            Optional<Foreign> foreign,
+            Optional<Subject> subject,
+            float selfWeight,
+            int words,
+            int dimensions,
+            int epochs,
+            int textFeatures,
+            boolean memory,
+            Set<String> leftOut) {
+        this(
+                trees,
+                splices,
+                spliceWeight,
+                repeatWeight,
+                teaserWeight,
+                foreign,
+                subject,
+                selfWeight,
+                words,
+                dimensions,
+                epochs,
+                textFeatures,
+                memory,
+                leftOut,
+                false);
+    }
+
+    private NewsSettings withAuxiliaryScores() {
+        return new NewsSettings(
+                trees,
+                splices,
+                spliceWeight,
+                repeatWeight,
+                teaserWeight,
+                foreign,
+                subject,
+                selfWeight,
+                words,
+                dimensions,
+                epochs,
+                textFeatures,
+                memory,
+                leftOut,
+                true);
+    }
+
+    /** {@return these settings without the score for off-topic articles} */
     public NewsSettings anySubject() {
         return with(trees, splices, foreign, Optional.empty(), selfWeight, memory, leftOut);
     }
 
-    /** The same, but the score for foreign prose must be higher to count: with few labelled articles it errs more often. */
+    /** {@return these settings with a higher threshold for unrelated text, for small training sets} */
     public NewsSettings cautious() {
         Optional<Foreign> surer =
                 foreign.map(how -> new Foreign(how.trees(), how.splices(), how.weight(), 0, how.factor(), 0.5));
         return with(trees, splices, surer, subject, selfWeight, memory, leftOut);
     }
 
-    /** The same with a weight for paragraphs without labels of which a first model is sure. */
+    /**
+     * Enables self-training.
+     *
+     * @param weight the weight of confidently predicted unlabelled paragraphs
+     * @return the new settings
+     */
     public NewsSettings selfTrained(float weight) {
         return with(trees, splices, foreign, subject, weight, memory, leftOut);
     }
 
-    /** The same with a memory of lines: of use for sites that the articles without labels are from. */
+    /** {@return these settings with a memory of the lines that recur in the unlabelled articles} */
     public NewsSettings remembering() {
         return with(trees, splices, foreign, subject, selfWeight, true, leftOut);
     }
 
-    /** The same for site spam alone, which needs no splices of prose and no topics; so is the first model of self-training. */
+    /** {@return these settings with the boilerplate score only} */
     public NewsSettings siteSpam() {
         return with(trees, splices, Optional.empty(), Optional.empty(), 0, memory, leftOut);
     }
@@ -178,10 +239,11 @@ public record NewsSettings(
                 epochs,
                 textFeatures,
                 newMemory,
-                newLeftOut);
+                newLeftOut,
+                auxiliaryScores);
     }
 
-    /** The features of the model. */
+    /** {@return the model's features} */
     public FeatureRecipe recipe() {
         List<FeatureFamily> families = new ArrayList<>();
         families.add(WORDS);
@@ -206,12 +268,14 @@ public record NewsSettings(
     }
 
     private TextScores textScores() {
+        List<String> names = new ArrayList<>(List.of(SPAM_SCORE, HEADLINE_SCORE));
+        subject.ifPresent(how -> names.add(SUBJECT_SCORE));
+        if (auxiliaryScores) {
+            names.addAll(AuxiliaryScores.NAMES);
+        }
         return subject.isPresent()
-                ? new TextScores(
-                        List.of(SPAM_SCORE, HEADLINE_SCORE, SUBJECT_SCORE),
-                        List.of(SUBJECT_SCORE),
-                        List.of(SPAM_SCORE, SUBJECT_SCORE))
-                : new TextScores(List.of(SPAM_SCORE, HEADLINE_SCORE), List.of(), List.of(SPAM_SCORE));
+                ? new TextScores(names, List.of(SUBJECT_SCORE), List.of(SPAM_SCORE, SUBJECT_SCORE))
+                : new TextScores(names, List.of(), List.of(SPAM_SCORE));
     }
 
     /** The names of the columns of {@link #recipe()}. */

@@ -17,21 +17,22 @@ import org.parasift.features.Knowledge;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.news.NewsSettings.Foreign;
 import org.parasift.train.news.NewsSettings.Subject;
 
 /**
- * Makes a news model: learns words from articles without labels, linear scores of words from labels, pages and titles, and
- * then up to three ensembles of boosted trees over all columns: for site spam, for prose of other stories, and for articles
- * on other subjects. The same data, settings and seed give the same model.
+ * Trains the first stage of a news model: word vectors from unlabelled articles, linear text scores, and boosted trees
+ * for boilerplate, for text from unrelated articles and optionally for off-topic articles. Training is deterministic.
  */
 public final class NewsTrainer {
     /** Spliced articles made from each host at most: more of them teach nothing new. */
     private static final int SPLICES_OF_A_HOST = 5;
 
-    /** Site spam does not depend on the article's subject. */
-    private static final Pattern HIDDEN_FROM_SITE_SPAM = Pattern.compile("text:other-subjects.*");
+    /** Boilerplate does not depend on the article's topic, and the auxiliary scores have seen the training rows. */
+    private static final Pattern HIDDEN_FROM_SITE_SPAM =
+            Pattern.compile("text:(other-subjects.*|" + String.join("|", AuxiliaryScores.NAMES) + ")");
 
     /** Columns for site spam, from which trees for foreign prose would learn artefacts of {@link SyntheticArticles}. */
     private static final Pattern HIDDEN_FROM_FOREIGN_PROSE =
@@ -44,24 +45,49 @@ public final class NewsTrainer {
     private NewsTrainer() {}
 
     /**
-     * Makes a model, without calibration and with the usual decision policy.
+     * Trains a model without calibration and with the default decision policy.
      *
-     * @throws TooFewRowsException if there is too little of something to learn from
-     * @throws org.parasift.train.fit.ParityException if the exported trees do not score as the trained ones
+     * @param data the training data
+     * @param settings the hyperparameters
+     * @param seed the random seed
+     * @return the model
+     * @throws TooFewRowsException if there is too little data
+     * @throws org.parasift.train.fit.ParityException if the exported trees score differently from the trained ones
      */
     public static Model fit(NewsData data, NewsSettings settings, long seed) {
         return fit(data, UnsupervisedKnowledge.learn(data, settings, seed), settings, seed);
     }
 
-    /** The same with knowledge that was learned before, from the same data with the same settings of words. */
+    /**
+     * Trains a model with word vectors that were already learned.
+     *
+     * @param data the training data
+     * @param known the result of {@link UnsupervisedKnowledge#learn}
+     * @param settings the hyperparameters
+     * @param seed the random seed
+     * @return the model
+     */
     public static Model fit(NewsData data, UnsupervisedKnowledge known, NewsSettings settings, long seed) {
+        NewsData plain = data.withoutMarkdown();
+        List<TextScoreFitter.Score> auxiliary = settings.auxiliaryScores()
+                ? AuxiliaryScores.fit(plain, settings.textRecipe().compile(), seed)
+                : List.of();
+        return fit(plain.withoutWebPages(), known, auxiliary, settings, seed);
+    }
+
+    private static Model fit(
+            NewsData data,
+            UnsupervisedKnowledge known,
+            List<TextScoreFitter.Score> auxiliary,
+            NewsSettings settings,
+            long seed) {
         Set<RawArticle> spliced = new HashSet<>(SplicingPool.spliced(data));
         List<RawArticle> others =
                 data.raw().stream().filter(raw -> !spliced.contains(raw)).toList();
         List<Example> sure = settings.selfWeight() == 0
                 ? List.of()
-                : SelfTraining.label(fit(data, known, settings.siteSpam(), seed), data, others);
-        TextScoreTraining texts = new TextScoreTraining(data, others, sure, settings, seed);
+                : SelfTraining.label(fit(data, known, auxiliary, settings.siteSpam(), seed), data, others);
+        TextScoreTraining texts = new TextScoreTraining(data, others, sure, auxiliary, settings, seed);
         int most = Math.max(
                 settings.splices(), settings.foreign().map(Foreign::splices).orElse(0));
         List<Example> synthetic = synthetic(data, most, seed);

@@ -1,16 +1,8 @@
 package org.parasift.train.news;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.parasift.train.corpus.Example;
@@ -23,9 +15,6 @@ import org.parasift.train.corpus.Example;
 final class SyntheticLayouts {
     private static final String PREFIX = "layout-";
     private static final int LONGEST = 25;
-
-    /** Lists of phrases, a line each: its name, then the phrases, all between bars. */
-    private static final Map<String, String[]> WORDS = readWords();
 
     private static final String[] COUNTRIES = words("countries");
     private static final String[] MONTHS = words("months");
@@ -125,8 +114,8 @@ final class SyntheticLayouts {
     /** Short news of several stories, each under a heading. */
     private void digest(List<SyntheticParagraph> parts) {
         boolean capitals = random.nextInt(3) == 0;
-        boolean repeated = random.nextInt(4) == 0;
-        String under = pick(SUB_HEADINGS);
+        boolean repeated = random.nextBoolean();
+        String under = pick(SUB_HEADINGS).replace(":", "") + (random.nextBoolean() ? ":" : "");
         int stories = 3 + random.nextInt(6);
         for (int i = 0; i < stories; i++) {
             String country = pick(COUNTRIES);
@@ -339,20 +328,7 @@ final class SyntheticLayouts {
     }
 
     private static String[] words(String name) {
-        return Objects.requireNonNull(WORDS.get(name), name);
-    }
-
-    private static Map<String, String[]> readWords() {
-        Map<String, String[]> words = new HashMap<>();
-        try (InputStream in = Objects.requireNonNull(SyntheticLayouts.class.getResourceAsStream("layouts.txt"))) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> {
-                String[] parts = line.split(" \\| ", -1);
-                words.put(parts[0], Arrays.copyOfRange(parts, 1, parts.length));
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return words;
+        return Phrases.list(name).toArray(String[]::new);
     }
 
     private String pick(String[] from) {

@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.TextScores;
 import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.KeyTable;
+import org.parasift.features.TextScorer;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
@@ -41,6 +44,7 @@ final class TextScoreTraining {
     private final Optional<TextScoreFitter> subject;
     private final int[] subjectFold;
     private final List<Example> otherPages;
+    private final List<TextScoreFitter.Score> auxiliary;
     private final int features;
     private final long seed;
 
@@ -50,8 +54,16 @@ final class TextScoreTraining {
      * @param raw articles whose titles, sentences and subjects are learned from; what is put into other articles should not
      *     be among them
      * @param sure paragraphs of them of which a first model is sure
+     * @param auxiliary fitted scores to append; first-stage trees do not read them, so they need no folds
      */
-    TextScoreTraining(NewsData data, List<RawArticle> raw, List<Example> sure, NewsSettings settings, long seed) {
+    TextScoreTraining(
+            NewsData data,
+            List<RawArticle> raw,
+            List<Example> sure,
+            List<TextScoreFitter.Score> auxiliary,
+            NewsSettings settings,
+            long seed) {
+        this.auxiliary = auxiliary;
         FeatureExtractor words = settings.textRecipe().compile();
         this.features = settings.textFeatures();
         this.seed = seed;
@@ -89,12 +101,35 @@ final class TextScoreTraining {
     }
 
     /** Scores trained without a fold; without fold -1, which has no sites, they are trained on everything. */
-    TextScores without(int fold) {
+    TextScorer without(int fold) {
         List<TextScoreFitter.Score> scores = new ArrayList<>();
         scores.add(spam.fit(others(spamFold, fold), seed));
         scores.add(headline.fit(others(headlineFold, fold), seed));
         subject.ifPresent(fitter -> scores.add(fitter.fit(others(subjectFold, fold), seed)));
-        return TextScoreFitter.together(scores).compact(features);
+        if (fold >= 0 && !auxiliary.isEmpty()) {
+            return new WithoutAuxiliary(TextScoreFitter.together(scores).compact(features));
+        }
+        scores.addAll(auxiliary);
+        return TextScoreFitter.together(scores).compact(auxiliary.isEmpty() ? features : 2 * features);
+    }
+
+    /** Leaves the auxiliary scores at 0 for the first-stage training rows, which do not use them. */
+    private record WithoutAuxiliary(TextScores scores) implements TextScorer {
+        @Override
+        public List<String> names() {
+            return Stream.concat(scores.names().stream(), AuxiliaryScores.NAMES.stream())
+                    .toList();
+        }
+
+        @Override
+        public Optional<KeyTable> table() {
+            return scores.table();
+        }
+
+        @Override
+        public void score(FeatureVector bag, double[] into) {
+            scores.score(bag, into);
+        }
     }
 
     /** Rows of pages, one for each that is not about geopolitics. */
@@ -132,7 +167,7 @@ final class TextScoreTraining {
         return lines;
     }
 
-    private static Example line(String text, String label, String site) {
+    static Example line(String text, String label, String site) {
         return new Example(Article.of(text, List.of(text)), 0, label, "", Sure.YES, site, 0);
     }
 

@@ -1,6 +1,7 @@
 package org.parasift.train.news;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.parasift.features.Knowledge;
 import org.parasift.features.Lexicon;
 import org.parasift.text.Article;
@@ -25,10 +26,19 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
      * @throws TooFewRowsException if there are too few articles without labels
      */
     public static UnsupervisedKnowledge learn(NewsData data, NewsSettings settings, long seed) {
-        Knowledge growing = of(data, SplicingPool.teaching(data), LEAST_STORIES, settings, seed);
-        // Articles that the model will be asked about may be among these: they must not count for themselves.
-        Knowledge serving = of(data, data.raw(), LEAST_STORIES + 1, settings, seed);
-        return new UnsupervisedKnowledge(growing, serving);
+        // Articles that the model will classify may be among all of them, and must not count for themselves.
+        List<Knowledge> both = Stream.of(true, false)
+                .parallel()
+                .map(growing -> growing
+                        ? of(data, SplicingPool.teaching(data), LEAST_STORIES, settings, seed)
+                        : of(data, data.raw(), LEAST_STORIES + 1, settings, seed))
+                .toList();
+        return new UnsupervisedKnowledge(both.get(0), both.get(1));
+    }
+
+    /** Returns the knowledge for cross-validation: it has seen no labelled article, so all folds can share it. */
+    UnsupervisedKnowledge forFolds() {
+        return new UnsupervisedKnowledge(growing, growing);
     }
 
     private static Knowledge of(

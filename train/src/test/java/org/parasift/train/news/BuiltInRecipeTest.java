@@ -11,14 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Hashes;
 
-/** Whoever changes the recipe or a label must make the built-in model anew. */
+/** A change to the recipe or to a label requires retraining the built-in model. */
 class BuiltInRecipeTest {
     private static final Path LABELS = Path.of(System.getProperty("parasift.root", ".."), "train", "labels");
 
     @Test
     void theBuiltInModelIsOfThisRecipeAndTheseLabels() throws IOException {
         Map<String, String> manifest = ParagraphClassifier.builtIn().model().manifest();
-        assertThat(manifest).containsEntry("settings", NewsSettings.USUAL.toString());
+        assertThat(manifest).containsEntry("settings", NewsSettings.BUILT_IN.toString());
         LabelFiles files = LabelFiles.in(LABELS);
         TreeMap<String, String> hashes = new TreeMap<>();
         for (Path file : files.paragraphs()) {

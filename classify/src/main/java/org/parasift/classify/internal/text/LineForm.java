@@ -3,7 +3,10 @@ package org.parasift.classify.internal.text;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Forms of lines that say more of them than their words do. {@link LineForms} finds them. */
+/**
+ * The line patterns that {@link LineForms} detects. Models with layout features read them as second-stage columns, so
+ * their order and names are part of the model format. The fixed weights apply only to older second-stage models.
+ */
 public enum LineForm {
     /** A line of Markdown whose words all stand in links, as to other stories and sections. */
     LINKS("markdown:links", 3),
@@ -58,12 +61,12 @@ public enum LineForm {
         this.evidence = evidence;
     }
 
-    /** The form of a paragraph; null if it has none. Where no paragraph has any, nothing is boxed. */
+    /** Returns a paragraph's form, or null. Avoids boxing when the map is empty. */
     public static @Nullable LineForm at(int paragraph, Map<Integer, LineForm> forms) {
         return forms.isEmpty() ? null : forms.get(paragraph);
     }
 
-    /** What is to be added to a score: the first is for site spam, the second for prose of other stories. */
+    /** Returns the fixed weight for an output: 0 is boilerplate and 1 is text from unrelated articles. */
     public double evidence(int output) {
         return output == 0 || (output == 1 && evidence < 0) ? evidence : 0;
     }

@@ -12,7 +12,7 @@ import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 
-/** Finds the lines of an article that have a {@link LineForm}, by the lines around them where these matter. */
+/** Detects the {@link LineForm} of each line in an article, using neighbouring lines where required. */
 public final class LineForms {
     /** Fields that only exports of press databases have. */
     private static final Pattern EXPORT =

@@ -8,7 +8,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Says which {@link LineForm} a line has by its own chars. Phrases are compared in small letters, without marks around them. */
+/**
+ * Detects the {@link LineForm}s that depend on one line alone. Phrases are compared in lower case, without surrounding
+ * punctuation.
+ */
 final class LinePatterns {
     static final int LONGEST_SUBHEADING = 60;
 

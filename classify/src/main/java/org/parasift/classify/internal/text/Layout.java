@@ -1,0 +1,114 @@
+package org.parasift.classify.internal.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.parasift.text.Article;
+import org.parasift.text.MarkdownText;
+import org.parasift.text.Paragraph;
+
+/** An article as a model with layout features reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
+public final class Layout {
+    private final Article article;
+    private final Map<Integer, LineForm> forms;
+    private final int[] paragraphOf;
+    private final int[] lineCounts;
+    private final boolean[] isTable;
+
+    /** Analyzes an article whose paragraphs are its lines. */
+    public Layout(Article lines) {
+        Article plain = MarkdownText.plain(lines);
+        LineGroups groups = new LineGroups(plain);
+        paragraphOf = new int[groups.first.length];
+        lineCounts = new int[paragraphOf.length];
+        isTable = new boolean[paragraphOf.length];
+        int count = 0;
+        for (int line = 0; line < paragraphOf.length; line++) {
+            int paragraph = groups.first[line] == line ? count++ : paragraphOf[groups.first[line]];
+            paragraphOf[line] = paragraph;
+            lineCounts[paragraph]++;
+            isTable[paragraph] = groups.isRow[line];
+        }
+        Article marked = count == paragraphOf.length ? lines : join(lines, groups);
+        article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
+        forms = LineForms.of(marked, article);
+    }
+
+    private Article join(Article lines, LineGroups groups) {
+        List<StringBuilder> texts = new ArrayList<>();
+        List<Integer> blocks = new ArrayList<>();
+        for (Paragraph line : lines.paragraphs()) {
+            int level = groups.heading[line.index()];
+            String text = lines.text(line);
+            if (paragraphOf[line.index()] == texts.size()) {
+                texts.add(new StringBuilder(level > 0 ? "#".repeat(level) + " " : "").append(text));
+                blocks.add(line.block());
+            } else if (level == 0) {
+                boolean attaches = !text.isEmpty() && ",.;:)’”".indexOf(text.charAt(0)) >= 0;
+                texts.get(paragraphOf[line.index()]).append(attaches ? "" : " ").append(text);
+            }
+        }
+        return article(lines.id(), texts, blocks);
+    }
+
+    private static Article article(String id, List<? extends CharSequence> texts, List<Integer> blocks) {
+        StringBuilder all = new StringBuilder();
+        List<Paragraph> paragraphs = new ArrayList<>();
+        int block = 0;
+        for (int p = 0; p < texts.size(); p++) {
+            block += p > 0 && blocks.get(p) > blocks.get(p - 1) ? 1 : 0;
+            paragraphs.add(new Paragraph(
+                    p, block, all.length(), all.length() + texts.get(p).length()));
+            all.append(texts.get(p)).append(p + 1 < texts.size() ? "\n" : "");
+        }
+        return new Article(id, all.toString(), paragraphs);
+    }
+
+    private Layout(Layout other, Article article) {
+        this.article = article;
+        this.forms = other.forms;
+        this.paragraphOf = other.paragraphOf;
+        this.lineCounts = other.lineCounts;
+        this.isTable = other.isTable;
+    }
+
+    /** Returns the same layout with other text for each paragraph. */
+    public Layout with(List<String> texts) {
+        return new Layout(
+                this,
+                article(
+                        article.id(),
+                        texts,
+                        article.paragraphs().stream().map(Paragraph::block).toList()));
+    }
+
+    /** Returns the article to score. */
+    public Article article() {
+        return article;
+    }
+
+    /** Returns the forms of its paragraphs, by index. */
+    public Map<Integer, LineForm> forms() {
+        return forms;
+    }
+
+    /** Returns the number of lines in the original article. */
+    public int lines() {
+        return paragraphOf.length;
+    }
+
+    /** Returns the index of the paragraph that contains an original line. */
+    public int paragraphOf(int line) {
+        return paragraphOf[line];
+    }
+
+    /** Returns the number of original lines in a paragraph. */
+    public int linesIn(int paragraph) {
+        return lineCounts[paragraph];
+    }
+
+    /** Returns whether a paragraph consists of table rows. */
+    public boolean isTable(int paragraph) {
+        return isTable[paragraph];
+    }
+}

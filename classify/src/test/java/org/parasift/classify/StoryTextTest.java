@@ -1,0 +1,74 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Specifies what the built-in model keeps and drops after the end of a short story. */
+class StoryTextTest {
+    private static final String STORY = """
+            Peru and Ecuador reopen their border after a dispute over smuggled fuel
+            Peru and Ecuador have reopened the border bridge at Huaquillas, the foreign ministries of both countries said on Monday.
+            Lima accuses its neighbour of ignoring gangs that carry cheap fuel across the river at night, which Quito denies.
+            "Nobody here wants a new conflict between our armies," the Ecuadorian defence minister told reporters in Quito.
+            The two countries fought a short war over the frontier in 1995 and signed a peace treaty three years later.
+            """;
+
+    private final ArticleCleaner cleaner = ArticleCleaner.builtIn();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Diplomats from Brazil will visit the border next week. Sign up for our free daily newsletter here.",
+                "Diplomats from Brazil will visit the border next week. © 2030 Andes Daily. All rights reserved.",
+                "Peru has not set a date.",
+                "14:20 GMT: The first lorries have crossed the bridge into Peru.",
+                "| Crossing | Lorries |\n|---|---|\n| Huaquillas | 410 |\n| Macará | 85 |",
+                "The bridge will stay open, according to\na statement\nfrom the\nPeruvian army\n."
+            })
+    void keepsStoryText(String end) {
+        assertThat(cleaner.clean(STORY + end + "\nShare this article\n").text()).isEqualTo(STORY + end + "\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Our reporting on Latin America is funded by readers. Please give what you can so that we can keep going.",
+                "Rosa Quispe is our Andes correspondent. She lives in Lima and has written two books about the region.",
+                "2 Comments\ncondor55 says:\nI crossed that bridge last year and the guards just wanted my money.\nReply\n"
+                        + "Jo says:\nWhy should we believe Quito this time? What a farce!\nReply"
+            })
+    void dropsBoilerplateWrittenAsProse(String end) {
+        assertThat(cleaner.clean(STORY + end + "\n").text()).isEqualTo(STORY);
+    }
+
+    @Test
+    void dropsTheCopiesOfARepeatedBlock() {
+        String block = "Residents of the border towns have waited for days to buy petrol at the market.\n";
+        assertThat(cleaner.clean(STORY + block.repeat(30)).text()).isIn(STORY, STORY + block);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "403 Forbidden",
+                "We can't find that page\nThe link you followed may be out of date. Go to the front page or try a search.",
+                "Hold on\nWe need to check that you are not a bot. Please turn on JavaScript and reload this page.",
+                "Sorry, Andes Daily is not available in your country for legal reasons."
+            })
+    void errorPagesHaveTheirOwnOutcome(String page) {
+        CleanedArticle cleaned = cleaner.anySubject().clean(page);
+        assertThat(cleaned.text()).isEmpty();
+        assertThat(cleaned.outcome()).isEqualTo(Outcome.ERROR_PAGE);
+    }
+
+    @Test
+    void newsAboutBlockedSitesIsNoErrorPage() {
+        String news =
+                "Iran blocks foreign news sites\nReaders in Tehran saw \"Access denied\" on Monday after the government blocked"
+                        + " foreign news sites in response to new American sanctions.\n";
+        assertThat(cleaner.clean(news).text()).isEqualTo(news);
+    }
+}

@@ -1,0 +1,107 @@
+package org.parasift.train.news;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.text.Article;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.fit.TextScoreFitter;
+
+/**
+ * Trains the word-bigram scores that only the second-stage model reads. Each separates story text from one class of text: anything
+ * outside the main text of a web page, reader comments, notices (appeals, biographies, about-us and legal text) and error pages.
+ */
+final class AuxiliaryScores {
+    static final List<String> NAMES = List.of("page", "comment", "notice", "error-page");
+
+    private static final Set<String> NOTICES = Set.of(WebPages.NOTICE, "promo", "byline", "furniture");
+    private static final int PROSE_WORDS = 8;
+
+    /** The scores for rare classes use one story paragraph in this many. */
+    private static final int STORY_SAMPLE = 3;
+
+    private final List<Example> rows = new ArrayList<>();
+    private final List<Float> weights = new ArrayList<>();
+    private final FeatureExtractor words;
+    private final long seed;
+
+    private AuxiliaryScores(FeatureExtractor words, long seed) {
+        this.words = words;
+        this.seed = seed;
+    }
+
+    /** Fits the scores, in the order of {@link #NAMES}, on data without Markdown syntax. */
+    static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, long seed) {
+        Set<String> seen = new HashSet<>();
+        List<Example> all = Stream.concat(data.labelled().stream(), data.pages().stream())
+                .filter(row -> row.sure() == Sure.YES && seen.add(row.text()))
+                .toList();
+        List<Example> story = sample(all, row -> !NewsData.isSpam(row), STORY_SAMPLE);
+        List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
+        AuxiliaryScores scores = new AuxiliaryScores(words, seed);
+        return List.of(
+                scores.add(sample(all, row -> !NewsData.isSpam(row) && WebPages.contains(row), 1), false, 1)
+                        .add(sample(story, row -> !WebPages.contains(row), 2), false, 1)
+                        .add(sample(all, row -> NewsData.isSpam(row) && WebPages.contains(row), 1), true, 1)
+                        .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
+                        .fit(NAMES.get(0)),
+                scores.add(story, false, 1)
+                        .add(sample(prose, row -> row.kind().equals(WebPages.COMMENT), 1), true, 3)
+                        .add(scores.drawn("comments", 400), true, 1)
+                        .fit(NAMES.get(1)),
+                scores.add(story, false, 1)
+                        .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 2)
+                        .add(scores.drawn("notices", 1200), true, 1)
+                        .fit(NAMES.get(2)),
+                scores.add(story, false, 1)
+                        .add(sample(all, NewsData::isSpam, STORY_SAMPLE), false, 0.3f)
+                        .add(scores.drawn("news-of-errors", 600), false, 2)
+                        .add(scores.drawn("error-titles", 1000), true, 1)
+                        .add(scores.drawn("error-lines", 4000), true, 1)
+                        .fit(NAMES.get(3)));
+    }
+
+    private static List<Example> sample(List<Example> from, Predicate<Example> wanted, int step) {
+        List<Example> matching = from.stream().filter(wanted).toList();
+        return IntStream.range(0, matching.size())
+                .filter(i -> i % step == 0)
+                .mapToObj(matching::get)
+                .toList();
+    }
+
+    private List<Example> drawn(String list, int count) {
+        SplittableRandom random = new SplittableRandom(seed);
+        return IntStream.range(0, count)
+                .mapToObj(i -> TextScoreTraining.line(Phrases.draw(list, random), NewsData.SPAM, ""))
+                .toList();
+    }
+
+    private AuxiliaryScores add(List<Example> examples, boolean positive, float weight) {
+        for (Example row : examples) {
+            // An article of its own: a sample of the lines does not require tokenizing the whole page.
+            Article alone = Article.of(Integer.toString(rows.size()), List.of(row.text()));
+            rows.add(new Example(alone, 0, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "", Sure.YES, "", 0));
+            weights.add(weight);
+        }
+        return this;
+    }
+
+    /** Fits a score on the rows added since the last call. */
+    private TextScoreFitter.Score fit(String name) {
+        float[] weight = new float[rows.size()];
+        for (int r = 0; r < weight.length; r++) {
+            weight[r] = weights.get(r);
+        }
+        TextScoreFitter fitter = new TextScoreFitter(name, NewsData.LABELS, rows, weight, words);
+        rows.clear();
+        weights.clear();
+        return fitter.fit(IntStream.range(0, weight.length).toArray(), seed);
+    }
+}

@@ -1,0 +1,85 @@
+package org.parasift.train.news;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
+
+/**
+ * The sets of articles on which the built-in model's metrics are reported. None was selected for its content.
+ *
+ * @param sets the rows of each set, by name
+ */
+public record HeldOutSets(Map<String, List<Example>> sets) {
+    /**
+     * Reads the sets: older articles, recent articles (including those whose licence forbids training), and whole pages by format.
+     *
+     * @param folder the data folder
+     * @param data the training data read from it, which has the revised labels
+     * @return the sets whose files exist
+     * @throws IOException if a file cannot be read
+     */
+    public static HeldOutSets read(Path folder, NewsData data) throws IOException {
+        Map<String, List<Example>> labelled = Example.byArticle(data.labelled());
+        Map<String, List<Example>> sets = new LinkedHashMap<>();
+        for (String file : List.of("articles-dev.csv", "articles-other.csv")) {
+            for (String id : articles(folder.resolve(file), "site").keySet()) {
+                add(sets, "older articles", labelled.getOrDefault(id, List.of()));
+            }
+        }
+        articles(folder.resolve("fresh-articles.csv"), "site")
+                .values()
+                .forEach(rows -> add(sets, "recent articles", rows));
+        Path pages = folder.resolve("fresh-pages.csv");
+        Map<String, List<Example>> bySite = articles(pages, "site");
+        articles(pages, "form")
+                .forEach((id, rows) -> add(sets, "pages as " + rows.get(0).site(), bySite.getOrDefault(id, List.of())));
+        return new HeldOutSets(sets);
+    }
+
+    private static void add(Map<String, List<Example>> sets, String name, List<Example> rows) {
+        sets.computeIfAbsent(name, key -> new ArrayList<>()).addAll(rows);
+    }
+
+    /** Reads a file's articles, with the value of a column in place of their site. */
+    private static Map<String, List<Example>> articles(Path file, String column) throws IOException {
+        CsvColumns columns = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", column);
+        return Files.exists(file)
+                ? Example.byArticle(CorpusReader.readCsv(file, columns).examples())
+                : Map.of();
+    }
+
+    /**
+     * Predicts every set with the fold models that were trained without each row's site.
+     *
+     * @param bySite cross-validation by site, without calibration
+     * @param decisions the calibration and thresholds to apply
+     * @return each set's predictions, labelled spam if the paragraph is dropped; uncertain rows are skipped
+     */
+    public Map<String, List<Prediction>> predict(CrossValidation bySite, NewsDecisions decisions) {
+        Map<String, List<Prediction>> predictions = new LinkedHashMap<>();
+        sets.forEach((name, rows) -> predictions.put(
+                name,
+                IntStream.range(0, bySite.folds().folds())
+                        .mapToObj(fold -> Evaluation.predictions(
+                                bySite.classifiers().get(fold),
+                                NewsData.LABELS,
+                                rows.stream()
+                                        .filter(row ->
+                                                row.counts() && bySite.folds().foldOfSite(row.site()) == fold)
+                                        .toList()))
+                        .flatMap(List::stream)
+                        .map(row -> decisions.applyTo(row).decided(NewsData.LABELS, decisions.policy()))
+                        .toList()));
+        return predictions;
+    }
+}
