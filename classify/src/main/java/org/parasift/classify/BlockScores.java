@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 import org.parasift.classify.internal.markup.StoryParts.Part;
 import org.parasift.classify.internal.tree.TreeNodes;
 
@@ -10,6 +11,9 @@ import org.parasift.classify.internal.tree.TreeNodes;
 final class BlockScores {
     /** The least margin of a block that a rule decides: a probability of 0.95. */
     private static final double RULE = 3;
+
+    /** A short block with this first-stage score, a probability of 0.99, is spam. */
+    private static final double CERTAIN = 4.6;
 
     /** The score of a rescued block, which is kept for review under the default thresholds. */
     private static final double DOUBT = -0.25;
@@ -22,20 +26,32 @@ final class BlockScores {
 
     private final MarkupModel model;
     private final MarkupRows rows;
+    private final double[] first;
     private final double[] learned;
     private final Part[] parts;
     private final boolean[] rescued;
 
     BlockScores(MarkupModel model, WebPage page) {
         this.model = model;
-        this.rows = MarkupRows.of(page).secondStage(model.first());
-        this.learned = rows.score(model.second());
+        MarkupRows own = MarkupRows.of(page);
+        this.first = own.score(model.first());
+        this.rows = own.secondStage(first);
+        this.learned = first.clone();
+        rows.score(
+                model.second(),
+                IntStream.range(0, first.length).filter(this::isOpen).toArray(),
+                learned);
         this.rescued = new boolean[learned.length];
         boolean[] story = new boolean[learned.length];
         for (int i = 0; i < story.length; i++) {
             story[i] = learned[i] < 0;
         }
         this.parts = rows.parts(rescue(story));
+    }
+
+    /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
+    private boolean isOpen(int block) {
+        return first[block] < CERTAIN || rows.length(block) >= SENTENCE;
     }
 
     /** Keeps the most likely prose of a page that would otherwise lose all of it. */
@@ -72,7 +88,7 @@ final class BlockScores {
     List<Reason> reasons(int block, boolean bodyOnly) {
         float[] row = rows.row(block);
         double[] contributions = new double[row.length];
-        double bias = model.second().nodes().contributions(row, 0, contributions);
+        double bias = (isOpen(block) ? model.second() : model.first()).nodes().contributions(row, 0, contributions);
         List<Reason> reasons = new ArrayList<>();
         reasons.add(new Reason("bias", 1, bias + spread(row, contributions)));
         for (int c = 0; c < row.length; c++) {
@@ -92,13 +108,13 @@ final class BlockScores {
 
     /** Moves the contribution of the block's first-stage score to the features behind it, and returns the remainder. */
     private double spread(float[] row, double[] contributions) {
-        double[] first = new double[row.length];
-        model.first().nodes().contributions(row, 0, first);
+        double[] behind = new double[row.length];
+        model.first().nodes().contributions(row, 0, behind);
         // The second stage's own columns start with the first-stage score, absolute and relative.
         int own = model.first().columns().size();
         double left = contributions[own] + contributions[own + 1];
         double sum = 0;
-        for (double contribution : first) {
+        for (double contribution : behind) {
             sum += contribution;
         }
         double scale = left / sum;
@@ -108,7 +124,7 @@ final class BlockScores {
         contributions[own] = 0;
         contributions[own + 1] = 0;
         for (int c = 0; c < own; c++) {
-            double part = TreeNodes.rounded(first[c] * scale);
+            double part = TreeNodes.rounded(behind[c] * scale);
             contributions[c] += part;
             left -= part;
         }

@@ -69,8 +69,12 @@ public final class MarkupRows {
      * @return the second-stage rows
      */
     public MarkupRows secondStage(Trees firstStage) {
-        double[] story = score(firstStage);
-        Arrays.setAll(story, i -> Link.logistic(-story[i]));
+        return secondStage(score(firstStage));
+    }
+
+    MarkupRows secondStage(double[] firstScores) {
+        double[] story = new double[firstScores.length];
+        Arrays.setAll(story, i -> Link.logistic(-firstScores[i]));
         return new MarkupRows(tree, features, List.of(features.first(), features.second(story)));
     }
 
@@ -94,7 +98,7 @@ public final class MarkupRows {
      */
     public float[] row(int block) {
         float[][] rows = new float[1][width];
-        fill(block, 1, rows);
+        fill(new int[] {block}, rows);
         return rows[0];
     }
 
@@ -139,21 +143,28 @@ public final class MarkupRows {
      */
     public double[] score(Trees trees) {
         double[] scores = new double[size()];
-        float[][] rows = new float[Math.min(size(), BitSlicedTrees.ROWS)][width];
-        Trees.Scratch scratch = new Trees.Scratch(width, 1);
-        for (int from = 0; from < scores.length; from += rows.length) {
-            int count = Math.min(rows.length, scores.length - from);
-            fill(from, count, rows);
-            trees.score(rows, count, scratch);
-            System.arraycopy(scratch.scores, 0, scores, from, count);
-        }
+        score(trees, IntStream.range(0, size()).toArray(), scores);
         return scores;
     }
 
-    private void fill(int from, int count, float[][] rows) {
+    /** Overwrites the scores of the given blocks. */
+    void score(Trees trees, int[] blocks, double[] scores) {
+        float[][] rows = new float[Math.min(blocks.length, BitSlicedTrees.ROWS)][width];
+        Trees.Scratch scratch = new Trees.Scratch(width, 1);
+        for (int from = 0; from < blocks.length; from += rows.length) {
+            int[] batch = Arrays.copyOfRange(blocks, from, Math.min(blocks.length, from + rows.length));
+            fill(batch, rows);
+            trees.score(rows, batch.length, scratch);
+            for (int r = 0; r < batch.length; r++) {
+                scores[batch[r]] = scratch.scores[r];
+            }
+        }
+    }
+
+    private void fill(int[] blocks, float[][] rows) {
         int offset = 0;
         for (BlockFeatures.Columns stage : stages) {
-            stage.fill(from, count, rows, offset);
+            stage.fill(blocks, rows, offset);
             offset += stage.size();
         }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -14,8 +15,10 @@ import org.parasift.text.Paragraph;
 final class PagePredictions {
     private static final List<String> LABELS = List.of("on-topic", "spam");
 
-    /** Below this many characters the language check cannot overrule the language that the page declares. */
+    /** The language check is unreliable on shorter texts, which must be declared as English or have an English word. */
     private static final int SHORT = 400;
+
+    private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
     private final ParagraphClassifier text;
     private final Article article;
@@ -54,7 +57,8 @@ final class PagePredictions {
         boolean unmarked = article.paragraphs().stream().anyMatch(block -> scores.isUnmarked(block.index()));
         Article story = unmarked ? article : story();
         String language = page.metadata().language().toLowerCase(Locale.ROOT);
-        boolean foreign = story.text().length() < SHORT && !language.isEmpty() && !language.startsWith("en");
+        boolean foreign = story.text().length() < SHORT
+                && (language.isEmpty() ? !ENGLISH.matcher(story.text()).find() : !language.startsWith("en"));
         this.topic = text.articleTopic(story, foreign);
         this.byText =
                 unmarked && topic.english && text.model().labels().equals(LABELS) ? text.classify(article) : List.of();

@@ -313,7 +313,7 @@ public final class ParagraphClassifier {
         Session session = open(article);
         char[] chars = article.text().toCharArray();
         if (foreign
-                || chars.length == 0
+                || article.paragraphs().isEmpty()
                 || (language != null && language.isUnknown(chars, 0, chars.length, new Tokens()))) {
             return new PagePredictions.ArticleTopic(false, Optional.of(Topic.NOT_CHECKED), false, List.of());
         }

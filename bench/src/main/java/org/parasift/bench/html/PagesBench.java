@@ -9,6 +9,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.nodes.Entities;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.parasift.bench.report.Label;
 import org.parasift.bench.text.BenchText;
@@ -27,10 +28,19 @@ import org.parasift.train.markup.LabelledPage;
 @Label(value = "How much does cleaning a page cost compared with parsing it?", items = "pages")
 public class PagesBench {
     private static final int PAGES = 100;
+    private static final int READINGS = 6;
 
     private final List<String> pages = pages(System.getProperty("bench.pages", ""));
     private final long bytes = BenchText.utf8Bytes(pages);
     private final ArticleCleaner cleaner = ArticleCleaner.builtIn();
+
+    /** Warms up further, because JIT compilation of the parser and the model takes several seconds. */
+    @Setup
+    public void compile() {
+        for (int i = 0; i < READINGS; i++) {
+            parasift(new Counters());
+        }
+    }
 
     /** Parses, extracts metadata, classifies, applies the topic filter and joins the kept text. */
     @Benchmark

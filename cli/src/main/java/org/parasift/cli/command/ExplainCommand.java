@@ -119,7 +119,7 @@ final class ExplainCommand extends Verb {
         List<Reason> rest = new ArrayList<>(why.reasons());
         for (Reason reason : why.strongest(reasons)) {
             rest.remove(reason);
-            String words = Wording.of(reason);
+            String words = MarkupWording.of(reason).orElseGet(() -> Wording.of(reason));
             String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
             text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
         }

@@ -24,7 +24,7 @@ import org.parasift.train.fit.TreeSpec;
  */
 public final class MarkupTraining {
     private static final TreeSpec FIRST = new TreeSpec(40, 5, 0.2, 0.8, 0.3, 3, 10);
-    private static final TreeSpec SECOND = new TreeSpec(100, 5, 0.08, 0.8, 0.25, 5, 10);
+    private static final TreeSpec SECOND = new TreeSpec(140, 5, 0.08, 0.8, 0.2, 10, 30);
 
     /** One page in this many also trains as each kind of synthetic variant. */
     private static final int VARIANTS = 8;

@@ -17,6 +17,7 @@ public final class BlockFeatures {
     static final int PROSE = 80;
 
     private static final int FAR = 40;
+    private static final int ARTICLE = BlockLayout.mark("tag:article");
     private static final int FIRST_CONTAINER_MARK = BlockLayout.mark("tag:figure");
     private static final int[] HEADINGS = {
         BlockLayout.mark("tag:h1"), BlockLayout.mark("tag:h2"), BlockLayout.mark("tag:h3"), BlockLayout.mark("tag:h4")
@@ -69,12 +70,12 @@ public final class BlockFeatures {
             return values.size();
         }
 
-        /** Writes the rows of {@code count} consecutive blocks, starting at column {@code offset}. */
-        public void fill(int from, int count, float[][] rows, int offset) {
+        /** Writes one row per block, starting at column {@code offset}. */
+        public void fill(int[] blocks, float[][] rows, int offset) {
             for (int c = 0; c < size(); c++) {
                 IntToDoubleFunction value = values.get(c);
-                for (int r = 0; r < count; r++) {
-                    rows[r][offset + c] = (float) value.applyAsDouble(from + r);
+                for (int r = 0; r < blocks.length; r++) {
+                    rows[r][offset + c] = (float) value.applyAsDouble(blocks[r]);
                 }
             }
         }
@@ -180,6 +181,11 @@ public final class BlockFeatures {
             }
             first.add("near:since-", name, i -> since[i]);
         }
+        for (String name : List.of("subscribe", "legal", "you", "said")) {
+            long cue = BlockText.cue(name);
+            Sums having = new Sums(n, i -> text.has(i, cue) ? text.size[i] : 0);
+            first.add("near:container-", name, i -> mean(having, layout.container[i]));
+        }
         first.add("copy:count", "", i -> copies[text.original[i]]);
         first.add("copy:distance", "", i -> i - text.original[i]);
         first.add("copy:phrases", "", i -> repeated[i]);
@@ -238,6 +244,13 @@ public final class BlockFeatures {
         first.add("place:from-headline", "", i -> i - top);
         first.add("place:prose-from-headline", "", i -> prose.of(top, i));
         first.add("place:prose-with-headline", "", i -> fraction(prose, common[layout.element[i]]));
+        // Some pages append further complete articles.
+        Sums headlines = new Sums(n, i -> layout.sameStyle[i] == layout.sameStyle[top] && i > top ? 1 : 0);
+        first.add("place:further-headlines", "", i -> headlines.of(0, i + 1));
+        first.add("place:article-of-headline", "", i -> {
+            int article = layout.nearest(i, ARTICLE);
+            return article == 0 ? 0 : layout.from[article] <= top && top < layout.to[article] ? 1 : -1;
+        });
         first.add("place:from-heading", "", i -> i - heading[i]);
         first.add("place:to-container-end", "", i -> layout.to[layout.container[i]] - i);
         Sums links = new Sums(n, i -> link(i) * text.size[i]);
@@ -284,6 +297,34 @@ public final class BlockFeatures {
         columns.add("story:heading", "", i -> count.at(heading[i]));
         columns.add("story:section", "", i -> mean(mass, heading[i] + 1, nextHeading[i]));
         columns.add("story:total", "", i -> mass.total());
+        int top = Math.max(0, headline);
+        Sums surplus = new Sums(n, i -> (story[i] - 0.5) * (text.size[i] + 20));
+        int[] run = surplus.bestRange();
+        columns.add("story:from-headline", "", i -> mass.of(top, i));
+        columns.add("story:from-run", "", i -> i < run[0] ? i - run[0] : Math.max(0, i + 1 - run[1]));
+        columns.add("story:to-run-end", "", i -> run[1] - i);
+        double[] gap = new double[n];
+        for (int i = top + 1; i < n; i++) {
+            gap[i] = story[i - 1] > 0.7 ? 0 : gap[i - 1] + 1;
+        }
+        double[] widest = gap.clone();
+        for (int i = top + 1; i < n; i++) {
+            widest[i] = mass.of(top + 1, i) < 4 * PROSE ? 0 : Math.max(widest[i - 1], gap[i]);
+        }
+        columns.add("story:gap", "", i -> gap[i]);
+        columns.add("story:widest-gap", "", i -> widest[i]);
+        int[] common = layout.commonAncestors(n == 0 ? 0 : layout.element[top]);
+        int start = top;
+        while (start + 1 < n && mass.of(top + 1, start + 1) < 4 * PROSE) {
+            start++;
+        }
+        int opening = n == 0 ? 0 : layout.element[start];
+        int[] withOpening = layout.commonAncestors(opening);
+        columns.add("story:with-headline", "", i -> fraction(mass, common[layout.element[i]]));
+        columns.add(
+                "story:levels-from-opening",
+                "",
+                i -> layout.depth[opening] - layout.depth[withOpening[layout.element[i]]]);
         addPooled(columns, "story:", mass);
         return columns;
     }

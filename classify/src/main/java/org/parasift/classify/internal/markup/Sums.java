@@ -27,6 +27,19 @@ final class Sums {
         return before[before.length - 1];
     }
 
+    /** Returns the start and exclusive end of the range with the greatest sum. */
+    int[] bestRange() {
+        int[] best = {0, 0};
+        int lowest = 0;
+        for (int end = 1; end < before.length; end++) {
+            if (of(lowest, end) > of(best[0], best[1])) {
+                best = new int[] {lowest, end};
+            }
+            lowest = before[end] < before[lowest] ? end : lowest;
+        }
+        return best;
+    }
+
     /** Returns a range's fraction of the page total. */
     double fraction(int from, int to) {
         return of(from, to) / (total() + 1);

@@ -16,6 +16,8 @@ class HtmlTextTest {
                         + " bold.||Two.||A||B",
                 "<title>T</title><p>Seen</p><!-- no --> => Seen",
                 "<table><tr><td>Oman<td>Iran</table> => Oman||Iran",
+                "<details><summary>Q</summary>A</details> => Q||A",
+                "<body style=display:none><p>Shown by a script</p> => Shown by a script",
                 // preformatted text
                 "<pre>One␊  Two  and␊␊Three</pre><p>Four␊Five</p> => One|Two and||Three||Four Five",
                 "<div style='white-space: pre-wrap'>One␊Two</div> => One|Two",
@@ -54,6 +56,7 @@ class HtmlTextTest {
                 "<p>One␊line</p><p>Two &amp; three</p> => One line||Two & three|",
                 "One <b>bold</b>␊␊Two => One bold||Two|",
                 "One<br/>Two => One||Two|",
+                "One␊␊Two␊␊<blockquote><p>Post</p></blockquote> => One||Two||Post|",
                 "a<b and c>d, R&D, if x < 5 => a<b and c>d, R&D, if x < 5",
             })
     void aValueIsHtmlIfItHasTagsThatNobodyWritesInProse(String value, String text) {
