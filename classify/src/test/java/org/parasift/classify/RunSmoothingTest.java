@@ -99,7 +99,8 @@ class RunSmoothingTest {
         assertThatThrownBy(() -> new RunSmoothing(0, Double.NaN)).hasMessageContaining("expected 0 or more");
         assertThatThrownBy(() -> new RunSmoothing(0, Double.POSITIVE_INFINITY)).hasMessageContaining("at most 1024");
         assertThatThrownBy(() -> Models.either().with(new RunSmoothing(2, 1))).hasMessageContaining("of 2 scores");
-        assertThatThrownBy(() -> Models.articles().with(new RunSmoothing(0, 1))).hasMessageContaining("trees");
+        assertThatThrownBy(() -> Models.articles().with(new RunSmoothing(0, 1)))
+                .hasMessageContaining("requires a tree model");
     }
 
     private static double[] smoothed(RunSmoothing smoothing, double[] scores) {

@@ -71,7 +71,7 @@ class BuiltInTest {
         assertThat(any.out().lines()).hasSize(5).filteredOn("spam"::equals).hasSizeLessThanOrEqualTo(1);
         assertThat(Run.in(fresh, "", "clean", gossip, "--any-subject").out()).contains("red carpet", "world tour");
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1).out())
-                .contains("sound like other-subjects", "score for spam, as an article on another subject");
+                .contains("probability that the article is on topic", "score for spam, as an off-topic article");
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1, "--any-subject")
                         .out())
                 .doesNotContain("other-subjects");
@@ -120,7 +120,7 @@ class BuiltInTest {
     @Test
     void aPersonIsToldWhichModelItIsAndAScriptIsNot() {
         Console.Terminal terminal = new Console.Terminal(false, true);
-        assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE).err()).contains("model     built-in (another");
+        assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE).err()).contains("model     built-in (use -m");
         assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE, "-m", "built-in")
                         .err())
                 .doesNotContain("model     ");

@@ -88,7 +88,7 @@ class LabelVerbsTest {
                 .isZero();
         Run run = Run.in(root, "", "label", Run.SEEDS, "-o", root.resolve("l.csv"), "-m", linear);
         assertThat(run.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
-        assertThat(run.err()).contains("no model of news articles").hasLineCount(1);
+        assertThat(run.err()).contains("not a news model").hasLineCount(1);
     }
 
     @Test

@@ -31,6 +31,10 @@ class ParasiftIT {
         assumeTrue(Files.isExecutable(Path.of("/bin/sh")), "needs a POSIX shell");
         here = Files.createDirectories(folder.resolve("über all/my files"));
         Run run = launch(Map.of(), "train", Run.SEEDS.toAbsolutePath().toString());
+        // The memory tests need a model that fits a very small heap.
+        assertThat(launch(Map.of(), "train", "--from-scratch", "-o", "linear.psm")
+                        .code())
+                .isZero();
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("5 articles, 99 paragraphs", "two-line rule");
         assertThat(run.err()).doesNotContain("INFO", "WARNING");
@@ -178,7 +182,7 @@ class ParasiftIT {
                 Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx64m"),
                 "classify",
                 "-m",
-                "model/parasift.psm",
+                "linear.psm",
                 "one is long");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("b: out of memory with 900000 paragraphs", "3 records read, 1 failed");
@@ -192,10 +196,7 @@ class ParasiftIT {
         String lines = "{ head -c 50000000 /dev/zero | tr '\\0' a; echo; echo '{\"text\":\"The talks went on.\"}'; }";
         Run run = process(
                 Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx40m"),
-                List.of(
-                        "/bin/sh",
-                        "-c",
-                        lines + " | '" + LAUNCHER + "' classify - --from jsonl -m model/parasift.psm"));
+                List.of("/bin/sh", "-c", lines + " | '" + LAUNCHER + "' classify - --from jsonl -m linear.psm"));
         assertThat(run.err()).contains("standard input:1: a record of more than", "2 records read, 1 failed");
         assertThat(run.lines()[2]).startsWith("-:2,0,");
     }

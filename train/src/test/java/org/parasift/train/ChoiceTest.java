@@ -63,7 +63,7 @@ class ChoiceTest {
                 .containsEntry("trainer", choice.best().trainer().toString())
                 .containsEntry("choice.001", choice.lines().get(0))
                 .containsKey("choice.004");
-        assertThat(result.warnings().get(0)).contains("the best of 4");
+        assertThat(result.warnings().get(0)).contains("chosen among 4");
         assertThat(Files.readString(result.metricsFile())).contains("\"chosen\" : true", "\"recipe\" : \"texts\"");
     }
 

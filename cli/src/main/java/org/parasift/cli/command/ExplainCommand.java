@@ -58,7 +58,7 @@ final class ExplainCommand extends Verb {
 
     /** What each score of {@link Link#EITHER} detects. */
     private static final List<String> TAKEN_FOR =
-            List.of("part of the site", "prose of another story", "an article on another subject");
+            List.of("boilerplate", "text from another article", "an off-topic article");
 
     private final Context context = new Context();
 

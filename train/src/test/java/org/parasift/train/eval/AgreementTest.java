@@ -70,6 +70,6 @@ class AgreementTest {
         assertThatThrownBy(() -> Agreement.of(one, longer, 1))
                 .isInstanceOf(InputException.class)
                 .hasMessage(
-                        "longer.csv:3: paragraph 1 of article a0 is another one (expected that of one.csv:3, 'text 1')");
+                        "longer.csv:3: paragraph 1 of article a0 differs (expected the text of one.csv:3, 'text 1')");
     }
 }

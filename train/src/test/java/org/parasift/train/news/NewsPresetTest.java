@@ -135,6 +135,6 @@ class NewsPresetTest {
         }
         assertThatThrownBy(() -> NewsPreset.run(corpus, lines, 1, what -> {}))
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("too little in one of the parts");
+                .hasMessageContaining("too few examples in one fold");
     }
 }
