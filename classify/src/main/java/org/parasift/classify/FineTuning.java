@@ -10,7 +10,6 @@ import org.parasift.features.FeatureNames;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.KeyTable;
 import org.parasift.features.Page;
-import org.parasift.text.Article;
 
 /**
  * A linear correction of a model's spam score: {@code scale * score + bias + weights · features}. The features are those of
@@ -51,44 +50,6 @@ public final class FineTuning {
      */
     public static FineTuning of(double scale, double bias, long[] keys, double[] weights, boolean dense) {
         return new FineTuning(scale, LinearWeights.sorted(new double[] {bias}, keys, weights), dense);
-    }
-
-    /** Receives the inputs that a correction has at prediction time. */
-    @FunctionalInterface
-    public interface Inputs {
-        /**
-         * Receives the inputs of one paragraph.
-         *
-         * @param paragraph the paragraph's index
-         * @param score the model's uncalibrated spam score, without the topic score
-         * @param features the sparse features followed by the flags of the dense features; valid during this call
-         * @param sparse the number of sparse features
-         */
-        void accept(int paragraph, double score, FeatureVector features, int sparse);
-    }
-
-    /**
-     * Extracts training inputs from an article. Skips paragraphs in languages that the model does not support.
-     *
-     * @param classifier the classifier to correct
-     * @param article the article
-     * @param into receives each paragraph in order
-     */
-    public static void extract(ParagraphClassifier classifier, Article article, Inputs into) {
-        FeatureExtractor extractor = classifier.model().pipeline().extractor();
-        FeatureVector features = new FeatureVector();
-        Session session = classifier.session();
-        session.open(article);
-        for (int p = 0; p < article.paragraphs().size(); p++) {
-            session.classify(p);
-            if (session.basis() != Basis.UNKNOWN_LANGUAGE) {
-                ParagraphPredictor predictor = session.judge();
-                extractor.bags(predictor.page(), predictor.paragraph(), features);
-                int sparse = features.size();
-                extractor.extract(predictor.page(), predictor.paragraph(), features);
-                into.accept(p, spamScore(predictor.scores()), features, sparse);
-            }
-        }
     }
 
     /** {@return the factor applied to the model's score} */
@@ -185,7 +146,7 @@ public final class FineTuning {
         return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
     }
 
-    private static double spamScore(double[] scores) {
+    static double spamScore(double[] scores) {
         return scores.length == 1 ? scores[0] : Math.max(scores[0], scores[1]);
     }
 

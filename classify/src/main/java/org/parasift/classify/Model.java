@@ -20,7 +20,7 @@ import org.parasift.features.Knowledge;
  */
 public final class Model {
     /** The index of the topic score in a model with {@link Link#EITHER}. */
-    static final int SUBJECT = 2;
+    static final int SUBJECT = Pipeline.SUBJECT;
 
     private final FeatureRecipe recipe;
     private final List<String> labels;

@@ -122,8 +122,8 @@ final class ParagraphPredictor {
         if (pipeline.tuning() != null) {
             untuned = pipeline.tuning().apply(pipeline.extractor(), page, paragraph, scratch.vector(), scores);
         }
-        if (topic != null && scores.length > Model.SUBJECT) {
-            scores[Model.SUBJECT] = topic.score();
+        if (topic != null && scores.length > Pipeline.SUBJECT) {
+            scores[Pipeline.SUBJECT] = topic.score();
         }
         if (scores.length == 1 || pipeline.link() == Link.EITHER) {
             probabilities[1] = Link.logistic(scores[greatestOutput()]);
@@ -181,7 +181,7 @@ final class ParagraphPredictor {
 
     /** Returns the terms that add up to one score of the last paragraph. */
     List<Reason> reasons(int output) {
-        if (topic != null && output == Model.SUBJECT) {
+        if (topic != null && output == Pipeline.SUBJECT) {
             return topic.reasons();
         }
         List<Reason> reasons = pipeline.scorer().reasons(pipeline.extractor(), page, last, scratch, output);
@@ -193,7 +193,7 @@ final class ParagraphPredictor {
         if (form != null && form.evidence(output) != 0) {
             reasons.add(new Reason(form.feature(), 1, form.evidence(output)));
         }
-        if (pipeline.tuning() != null && output < Model.SUBJECT) {
+        if (pipeline.tuning() != null && output < Pipeline.SUBJECT) {
             pipeline.tuning().explain(pipeline.extractor(), page, last, scratch.vector(), untuned, reasons);
         }
         return reasons;

@@ -20,6 +20,9 @@ record Pipeline(
         int labels,
         @Nullable TopicFilter topic,
         @Nullable FineTuning tuning) {
+    /** The index of the topic score in a model with {@link Link#EITHER}. */
+    static final int SUBJECT = 2;
+
     /** Returns the number of scores: those of the scorer, then the topic score if the filter is enabled. */
     int outputs() {
         return scorer.outputs() + (topic != null && topic.enabled() ? 1 : 0);

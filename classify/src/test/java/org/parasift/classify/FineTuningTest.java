@@ -28,7 +28,7 @@ class FineTuningTest {
     private static FineTuning random(long seed, double scale) {
         SplittableRandom random = new SplittableRandom(seed);
         Map<Long, Double> weights = new TreeMap<>();
-        FineTuning.extract(ParagraphClassifier.of(BASE), ARTICLE, (paragraph, score, features, sparse) -> {
+        FineTuningInputs.extract(ParagraphClassifier.of(BASE), ARTICLE, (paragraph, score, features, sparse) -> {
             for (int i = 0; i < features.size(); i++) {
                 weights.put(features.key(i), random.nextDouble(-0.1, 0.1));
             }

@@ -79,7 +79,7 @@ class FineTunedModelTest {
         assertThat(run("evaluate", Run.SEEDS, "-m", model).out()).contains("trained on");
         run("compare", "built-in", model, Run.SEEDS);
         Path tuned = root.resolve("tuned.psm");
-        run("tune", labelled(), "-m", model, "--cost", "fp=5,fn=1", "-o", tuned);
+        run("tune", labelled(), "-m", model, "--cost", "fp=5,fn=1", "--anyway", "-o", tuned);
         assertThat(run("inspect", tuned).out()).contains("fine-tuning  ");
         run("adapt", "--unlabelled", Run.SEEDS, "-m", model, "-o", root.resolve("site.psm"));
         assertThat(run("inspect", root.resolve("site.psm")).out()).contains("fine-tuning  ");
@@ -92,7 +92,7 @@ class FineTunedModelTest {
                 .contains("all articles trained the own.psm model")
                 .containsPattern("fine-tuned +- +-\n")
                 .doesNotContain("accuracy");
-        assertThat(Files.readString(root.resolve("again.metrics.json"))).contains("\"heldOut\" : \"none\"");
+        assertThat(Files.readString(root.resolve("again.metrics.json"))).contains("\"scoresOf\" : \"from scratch\"");
     }
 
     @Test
@@ -104,6 +104,9 @@ class FineTunedModelTest {
             run("train", Run.SEEDS, option, "-o", root.resolve("other.psm"));
             assertThat(root.resolve("other.psm")).hasSameBinaryContentAs(expected);
         }
+        assertThat(Run.in(root, "", "train", Run.SEEDS, "-m", model, "-o", model)
+                        .code())
+                .isEqualTo(ExitCode.WRONG_USAGE);
         Run both = Run.in(root, "", "train", Run.SEEDS, "--compact", "-m", model);
         assertThat(both.code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(both.err()).contains("--model applies to fine-tuning");

@@ -1,5 +1,6 @@
 package org.parasift.train;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -126,9 +127,21 @@ public final class FineTuneRun {
                 candidates(heldOut, bySite, chosen.model(), forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut)));
         TrainRun.Result result = TrainRun.write(
-                corpus, chosen.warned(warnings()), settings, json -> selection.writeTo(json.putObject("selection")));
+                corpus, chosen.warned(warnings()), settings, json -> completeMetrics(json, scratch, selection));
         progress.step("done", 4, 4);
         return new Result(result, selection);
+    }
+
+    /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
+    private void completeMetrics(ObjectNode json, TrainRun.Trained scratch, ModelSelection selection) {
+        if (allKnown) {
+            json.remove("decisions");
+            json.setAll(scratch.evaluation().toJson());
+        }
+        json.put(
+                "scoresOf",
+                selection.fineTuned() && !allKnown ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);
+        selection.writeTo(json.putObject("selection"));
     }
 
     private static TrainRun.Progress collecting(List<HeldOut> folds) {

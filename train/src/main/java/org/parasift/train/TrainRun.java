@@ -377,7 +377,7 @@ public final class TrainRun {
         Split split = trained.split();
         ObjectNode metrics = trained.evaluation().toJson();
         metrics.putObject("split")
-                .put("heldOut", trained.evaluation().onTrainingData() ? "none" : split.name())
+                .put("heldOut", split.name())
                 .put("groups", split.groups())
                 .put("folds", split.folds());
         moreMetrics.accept(metrics);

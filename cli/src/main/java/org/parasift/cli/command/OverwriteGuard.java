@@ -128,6 +128,7 @@ final class OverwriteGuard {
         }
         boolean updatesModel = argument instanceof OptionSpec option
                 && option.longestName().equals("--model")
+                && !command.name().equals("train")
                 && outputs.stream().anyMatch(output -> output.isModel() && same(output.path(), path));
         if (Files.isRegularFile(path) && !updatesModel) {
             protect(path);

@@ -30,17 +30,6 @@ final class CorrectionFit {
 
     private CorrectionFit() {}
 
-    /**
-     * Holds the inputs of a paragraph.
-     *
-     * @param score the base model's uncalibrated score
-     * @param values the values of the sparse features, whose keys come first; the other keys are flags
-     */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Input(double score, long[] keys, float[] values) {}
-
-    record Row(Input input, boolean spam) {}
-
     record Result(FineTuning tuning, SortedMap<String, String> provenance) {}
 
     /**
@@ -48,7 +37,7 @@ final class CorrectionFit {
      *
      * @param newArticles how many of the articles did not train the base model, which is overconfident on the others
      */
-    static Result of(List<Row> rows, int newArticles, Calibration calibration) {
+    static Result of(List<TrainingRow> rows, int newArticles, Calibration calibration) {
         Calibration.Platt platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
         double release =
                 Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
@@ -58,7 +47,7 @@ final class CorrectionFit {
 
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {
-            Row row = rows.get(r);
+            TrainingRow row = rows.get(r);
             design.add(r, row.spam(), platt.slope() * row.input().score() + platt.intercept(), regression);
         }
         LogisticRegression.Fit fit = regression.fit(design.columns(), COST, 1);

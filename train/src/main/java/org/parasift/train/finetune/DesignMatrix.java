@@ -3,8 +3,7 @@ package org.parasift.train.finetune;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.parasift.train.finetune.CorrectionFit.Input;
-import org.parasift.train.finetune.CorrectionFit.Row;
+import org.parasift.train.finetune.TrainingRow.Input;
 import org.parasift.train.fit.KeyNumbers;
 
 /**
@@ -21,7 +20,7 @@ final class DesignMatrix {
     /** The column of the base model's log-odds. One column per row follows, then the shared features. */
     static final int BASE = 0;
 
-    private final List<Row> rows;
+    private final List<TrainingRow> rows;
     private final double flag;
     private final KeyNumbers numbers = new KeyNumbers();
     private final int[][] features;
@@ -38,11 +37,11 @@ final class DesignMatrix {
     record Weights(double bias, long[] keys, double[] values) {}
 
     /** Numbers the features. {@code flag} is the value of a flag, or 0 to ignore flags. */
-    DesignMatrix(List<Row> rows, double flag) {
+    DesignMatrix(List<TrainingRow> rows, double flag) {
         this.rows = rows;
         this.flag = flag;
         this.features = rows.stream()
-                .map(Row::input)
+                .map(TrainingRow::input)
                 .map(input -> Arrays.stream(input.keys(), 0, flag > 0 ? input.keys().length : input.values().length)
                         .mapToInt(numbers::number)
                         .toArray())

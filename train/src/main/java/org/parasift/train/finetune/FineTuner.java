@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
-import org.parasift.classify.FineTuning;
+import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.features.FeatureExtractor;
@@ -32,7 +32,7 @@ import org.parasift.train.io.Site;
 
 /**
  * Fine-tunes a news model on labelled articles. The trees, calibration and thresholds stay as they are. A logistic regression
- * learns a {@linkplain FineTuning correction} of the spam score, and the topic filter follows the labels: an article with only
+ * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article with only
  * spam paragraphs is off-topic.
  *
  * <pre>{@code
@@ -68,7 +68,7 @@ public final class FineTuner {
      * @param inputs by paragraph; without paragraphs in unsupported languages
      * @param rejected whether the topic filter drops the article
      */
-    private record Extracted(Map<Integer, CorrectionFit.Input> inputs, boolean rejected) {}
+    private record Extracted(Map<Integer, TrainingRow.Input> inputs, boolean rejected) {}
 
     /**
      * Prepares to fine-tune a model.
@@ -137,7 +137,7 @@ public final class FineTuner {
         List<List<Example>> articles = sample(rows);
         List<Extracted> extracted = articles.parallelStream().map(this::extract).toList();
         List<TopicFit.Labelled> topics = new ArrayList<>();
-        List<CorrectionFit.Row> paragraphs = new ArrayList<>();
+        List<TrainingRow> paragraphs = new ArrayList<>();
         List<Article> teaching = new ArrayList<>();
         for (int a = 0; a < articles.size(); a++) {
             List<Example> own = articles.get(a);
@@ -151,9 +151,9 @@ public final class FineTuner {
             if (onTopic || !base.judgesSubject()) {
                 teaching.add(own.get(0).article());
                 for (Example row : own) {
-                    CorrectionFit.Input input = article.inputs().get(row.paragraph());
+                    TrainingRow.Input input = article.inputs().get(row.paragraph());
                     if (input != null) {
-                        paragraphs.add(new CorrectionFit.Row(input, row.label().equals(SPAM)));
+                        paragraphs.add(new TrainingRow(input, row.label().equals(SPAM)));
                     }
                 }
             }
@@ -217,16 +217,18 @@ public final class FineTuner {
     }
 
     private Extracted extract(Source source) {
-        Map<Integer, CorrectionFit.Input> inputs = new HashMap<>();
-        FineTuning.extract(anyTopic.forSite(source::site), source.article(), (paragraph, score, features, sparse) -> {
-            long[] keys =
-                    IntStream.range(0, features.size()).mapToLong(features::key).toArray();
-            float[] values = new float[sparse];
-            for (int i = 0; i < sparse; i++) {
-                values[i] = features.value(i);
-            }
-            inputs.put(paragraph, new CorrectionFit.Input(score, keys, values));
-        });
+        Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
+        FineTuningInputs.extract(
+                anyTopic.forSite(source::site), source.article(), (paragraph, score, features, sparse) -> {
+                    long[] keys = IntStream.range(0, features.size())
+                            .mapToLong(features::key)
+                            .toArray();
+                    float[] values = new float[sparse];
+                    for (int i = 0; i < sparse; i++) {
+                        values[i] = features.value(i);
+                    }
+                    inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
+                });
         boolean rejected = base.judgesSubject()
                 && classifier.forSite(source::site).classify(source.article()).stream()
                         .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT);
@@ -248,9 +250,9 @@ public final class FineTuner {
         Page page = new Page();
         for (List<Example> article : articles) {
             page.open(article.get(0).article(), extractor.tokenizer());
-            Map<Integer, CorrectionFit.Input> inputs = extract(article).inputs();
+            Map<Integer, TrainingRow.Input> inputs = extract(article).inputs();
             for (Example row : article) {
-                CorrectionFit.Input input = inputs.get(row.paragraph());
+                TrainingRow.Input input = inputs.get(row.paragraph());
                 if (input != null && Arrays.stream(input.keys()).anyMatch(wanted::contains)) {
                     FeatureNames found = new FeatureNames();
                     extractor.extract(page, row.paragraph(), found);

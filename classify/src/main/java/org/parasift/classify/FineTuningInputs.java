@@ -1,0 +1,43 @@
+package org.parasift.classify;
+
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureVector;
+import org.parasift.text.Article;
+
+/** Receives the inputs that a {@link FineTuning} has at prediction time, in order to fit one. */
+@FunctionalInterface
+public interface FineTuningInputs {
+    /**
+     * Receives the inputs of one paragraph.
+     *
+     * @param paragraph the paragraph's index
+     * @param score the model's uncalibrated spam score, without the topic score
+     * @param features the sparse features followed by the flags of the dense features; valid during this call
+     * @param sparse the number of sparse features
+     */
+    void accept(int paragraph, double score, FeatureVector features, int sparse);
+
+    /**
+     * Extracts training inputs from an article. Skips paragraphs in languages that the model does not support.
+     *
+     * @param classifier the classifier to correct
+     * @param article the article
+     * @param into receives each paragraph in order
+     */
+    static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
+        FeatureExtractor extractor = classifier.model().pipeline().extractor();
+        FeatureVector features = new FeatureVector();
+        Session session = classifier.session();
+        session.open(article);
+        for (int p = 0; p < article.paragraphs().size(); p++) {
+            session.classify(p);
+            if (session.basis() != Basis.UNKNOWN_LANGUAGE) {
+                ParagraphPredictor predictor = session.judge();
+                extractor.bags(predictor.page(), predictor.paragraph(), features);
+                int sparse = features.size();
+                extractor.extract(predictor.page(), predictor.paragraph(), features);
+                into.accept(p, FineTuning.spamScore(predictor.scores()), features, sparse);
+            }
+        }
+    }
+}
