@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 /** Small made-up files of the kinds that the pages speak of. */
 final class DocFiles {
@@ -66,7 +68,7 @@ final class DocFiles {
         }
         Files.writeString(here.resolve("scraped.csv"), scraped);
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
-        Files.writeString(here.resolve("pages.jsonl"), pages(random));
+        Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));
         Path configs = Files.createDirectories(here.resolve("train/configs"));
         try (Stream<Path> files = Files.list(Run.PROJECT.resolve("train/configs"))) {
             for (Path file : files.toList()) {
@@ -123,9 +125,50 @@ final class DocFiles {
             }
         }
         Files.writeString(folder.resolve("headlines.csv"), headlines);
+        for (String name : List.of("html-dev", "html-extra", "dev-trafilatura", "dev-readability")) {
+            xz(
+                    folder.resolve("html/" + name + ".jsonl.xz"),
+                    pages(random, name.equals("html-extra") ? "extra" : "page"));
+        }
+        for (String name : List.of("news-pool", "topics-dev")) {
+            xz(folder.resolve("topics/" + name + ".jsonl.xz"), topics(random, name));
+        }
+        StringBuilder recent = new StringBuilder("article,paragraph,label,site,subject,licence,text\n");
+        for (int a = 0; a < 10; a++) {
+            List<String> lines = List.of(
+                    "on-topic", story(random, a).get(1), "spam", spam(random, a).get(0));
+            for (int p = 0; p < 2; p++) {
+                recent.append("recent%s,%s,%s,recent%1$s.example,geopolitics,MIT,%s\n"
+                        .formatted(a, p, lines.get(2 * p), lines.get(2 * p + 1)));
+            }
+        }
+        Files.writeString(folder.resolve("fresh-articles.csv"), recent);
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
         }
+    }
+
+    private static void xz(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        try (OutputStream out = new XZOutputStream(Files.newOutputStream(file), new LZMA2Options(0))) {
+            out.write(text.getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Returns JSONL of articles with topic labels. */
+    private static String topics(Random random, String name) {
+        StringBuilder lines = new StringBuilder();
+        for (int a = 0; a < 120; a++) {
+            lines.append(
+                    "{\"id\": \"%s\", \"site\": \"t%s.example\", \"may_train\": true, \"kind\": \"world\", \"topic\": \"%s\", \"text\": \"%s\"}\n"
+                            .formatted(
+                                    name + a,
+                                    a % 7,
+                                    List.of("other", "geopolitics", "geopolitics", "borderline")
+                                            .get(a % 4),
+                                    String.join("\\n", story(random, a))));
+        }
+        return lines.toString();
     }
 
     private static String html(List<String> story, List<String> spam) {
@@ -134,14 +177,14 @@ final class DocFiles {
     }
 
     /** Returns JSONL of web pages with their article text. */
-    private static String pages(Random random) {
+    private static String pages(Random random, String name) {
         StringBuilder lines = new StringBuilder();
         for (int i = 0; i < 30; i++) {
             List<String> story = story(random, i);
             lines.append(
-                    "{\"id\": \"p%s\", \"site\": \"s%s.example\", \"language\": \"%s\", \"html\": \"%s\", \"body\": \"%s\"}\n"
+                    "{\"id\": \"%s\", \"site\": \"s%s.example\", \"language\": \"%s\", \"html\": \"%s\", \"body\": \"%s\", \"text\": \"%5$s\"}\n"
                             .formatted(
-                                    i,
+                                    name + i,
                                     i % 15,
                                     i % 5 == 0 ? "de" : "en",
                                     html(story, spam(random, i)),

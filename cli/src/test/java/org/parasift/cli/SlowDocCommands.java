@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SlowDocCommands {
     /** Commands that the scripts in {@code .ci} run themselves, and the text that shows it. */
     private static final Map<String, String> IN_CI = Map.of(
-            "\\./mvnw (clean )?verify( -P(lint|slow|bench|spark|,)+)?", "verify -Plint,slow,bench,spark",
+            "\\./mvnw (clean )?verify( -P(lint|doclint|slow|bench|spark|,)+)?",
+                    "verify -Plint,doclint,slow,bench,spark",
             "git clone URL .*|dist/src/test/from-git\\.sh URL", "dist/src/test/from-git.sh",
             "spark-submit .*--class org\\.parasift\\.spark\\.ClassifyCorpus .*",
                     "--class org.parasift.spark.ClassifyCorpus");
@@ -61,6 +62,7 @@ class SlowDocCommands {
         DocFiles.fill(copy());
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
         run("rm -r judged train/labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
+        run("echo article,subject | tee train/labels/subjects.csv train/labels/topics.csv");
     }
 
     static Stream<String> commands() throws IOException {
