@@ -40,9 +40,9 @@ public record IndexPage(List<StoredReport> reports) {
         sections().forEach((heading, members) -> {
             page.append("\n## " + heading + "\n");
             for (StoredReport report : members) {
-                String link = ReportPage.link(report.stem());
-                page.append("\n### [" + ReportPage.markdown(report.page().title()) + "](" + link + ".md)\n\n");
-                page.append(ReportPage.markdown(report.page().finding())).append('\n');
+                String link = Markup.link(report.stem());
+                page.append("\n### [" + Markup.markdown(report.page().title()) + "](" + link + ".md)\n\n");
+                page.append(Markup.markdown(report.page().finding())).append('\n');
                 report.page().charts(link).keySet().stream()
                         .findFirst()
                         .ifPresent(path -> page.append("\n![Bar chart](" + path + ")\n"));
@@ -53,13 +53,13 @@ public record IndexPage(List<StoredReport> reports) {
 
     /** Returns the page as self-contained HTML. */
     public String html() {
-        StringBuilder page = new StringBuilder(ReportPage.paragraph("<p>", TEXT));
+        StringBuilder page = new StringBuilder(Markup.paragraph("<p>", TEXT));
         sections().forEach((heading, members) -> {
             page.append("<h2>" + heading + "</h2>\n<div class=\"cards\">\n");
             for (StoredReport report : members) {
-                page.append("<article class=\"card\"><h3><a href=\"" + ReportPage.link(report.stem()) + ".html\">"
+                page.append("<article class=\"card\"><h3><a href=\"" + Markup.link(report.stem()) + ".html\">"
                         + Html.escape(report.page().title()) + "</a></h3>\n");
-                page.append(ReportPage.paragraph("<p>", report.page().finding()));
+                page.append(Markup.paragraph("<p>", report.page().finding()));
                 report.page().tables().stream()
                         .map(Table::chart)
                         .flatMap(Optional::stream)

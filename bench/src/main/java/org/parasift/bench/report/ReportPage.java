@@ -1,7 +1,5 @@
 package org.parasift.bench.report;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,17 +64,17 @@ public record ReportPage(
     }
 
     private String markdown(String stem, boolean withCharts) {
-        StringBuilder page = new StringBuilder("# " + markdown(title) + "\n\n");
+        StringBuilder page = new StringBuilder("# " + Markup.markdown(title) + "\n\n");
         if (!finding.isEmpty()) {
-            page.append("**").append(markdown(finding)).append("**\n\n");
+            page.append("**").append(Markup.markdown(finding)).append("**\n\n");
         }
-        page.append(markdown(text)).append('\n');
+        page.append(Markup.markdown(text)).append('\n');
         for (int i = 0; i < tables.size(); i++) {
-            String path = chartPath(link(stem), i);
+            String path = chartPath(Markup.link(stem), i);
             String image = tables.get(i)
                     .chart()
                     .filter(chart -> withCharts)
-                    .map(chart -> "![Bar chart: " + markdown(chart.axis()) + "](" + path + ")\n\n")
+                    .map(chart -> "![Bar chart: " + Markup.markdown(chart.axis()) + "](" + path + ")\n\n")
                     .orElse("");
             page.append('\n').append(tables.get(i).markdown(image));
         }
@@ -84,21 +82,21 @@ public record ReportPage(
             page.append("\n## Notes\n\n").append(notes).append('\n');
         }
         page.append("\n## " + DETAILS + "\n\n");
-        conditions.forEach((name, value) -> page.append("- " + markdown(name + ": " + value) + "\n"));
+        conditions.forEach((name, value) -> page.append("- " + Markup.markdown(name + ": " + value) + "\n"));
         return page.toString();
     }
 
     /** Returns the page as HTML with inline charts and styles. */
     public String html() {
-        StringBuilder page = new StringBuilder(paragraph("<p class=\"lead\">", finding));
-        page.append(paragraph("<p class=\"note\">", text));
+        StringBuilder page = new StringBuilder(Markup.paragraph("<p class=\"lead\">", finding));
+        page.append(Markup.paragraph("<p class=\"note\">", text));
         tables.forEach(table -> page.append(table.html()));
         if (!notes.isEmpty()) {
             page.append("<h2>Notes</h2>\n").append(notesHtml());
         }
         page.append("<h2>" + DETAILS + "</h2>\n<dl class=\"facts\">\n");
-        conditions.forEach(
-                (name, value) -> page.append("<dt>" + Html.escape(name) + "</dt><dd>" + inline(value) + "</dd>\n"));
+        conditions.forEach((name, value) ->
+                page.append("<dt>" + Html.escape(name) + "</dt><dd>" + Markup.inline(value) + "</dd>\n"));
         return Html.page(title, page.append("</dl>").toString());
     }
 
@@ -112,23 +110,5 @@ public record ReportPage(
                 .replaceAll("<a ([^>]*href=\"[\\w-]+)\\.md\"", "<a $1.html\"") // links to other reports
                 .replace("<table>", "<div class=\"scroll\"><table class=\"results notes\">")
                 .replace("</table>", "</table></div>");
-    }
-
-    static String paragraph(String startTag, String text) {
-        return text.isEmpty() ? "" : startTag + inline(text) + "</p>\n";
-    }
-
-    private static String inline(String text) {
-        return Html.escape(text).replaceAll("`([^`]+)`", "<code>$1</code>");
-    }
-
-    /** Escapes text so that Markdown shows no HTML, link or image in it. */
-    static String markdown(String text) {
-        return text.replace("<", "&lt;").replace("](", "]\\(");
-    }
-
-    /** Encodes a file name for a relative link. */
-    static String link(String name) {
-        return URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20");
     }
 }

@@ -104,9 +104,9 @@ public record Table(
     }
 
     String markdown(String image) {
-        StringBuilder page = new StringBuilder("## " + ReportPage.markdown(title) + "\n\n");
+        StringBuilder page = new StringBuilder("## " + Markup.markdown(title) + "\n\n");
         if (!text.isEmpty()) {
-            page.append(ReportPage.markdown(text)).append("\n\n");
+            page.append(Markup.markdown(text)).append("\n\n");
         }
         page.append(image);
         line(page, head.stream().map(name -> TableValue.of(name).markdown()).toList());
@@ -127,7 +127,7 @@ public record Table(
         List<String> styles =
                 IntStream.range(0, head.size()).mapToObj(this::style).toList();
         StringBuilder page = new StringBuilder("<h2>" + Html.escape(title) + "</h2>\n");
-        page.append(ReportPage.paragraph("<p>", text));
+        page.append(Markup.paragraph("<p>", text));
         chart.ifPresent(bars -> page.append(bars.html()));
         page.append("<div class=\"scroll\" tabindex=\"0\"><table class=\"results\">\n<thead>");
         line(page, "th", styles, head.stream().map(TableValue::of).toList());

@@ -71,7 +71,7 @@ public record TableValue(String text, Object json, boolean isNumber, boolean isS
 
     /** Returns the text, escaped for a Markdown table. */
     public String markdown() {
-        String escaped = ReportPage.markdown(text).replace("|", "\\|");
+        String escaped = Markup.markdown(text).replace("|", "\\|");
         return isStrong ? "**" + escaped + "**" : escaped;
     }
 

@@ -80,7 +80,8 @@ public final class CleaningReport {
         outcomes.merge(article.outcome(), 1L, Long::sum);
 
         // Emptied articles are ranked separately, or they would crowd out all others.
-        List<Excerpt> ranking = article.outcome() == Outcome.EMPTIED ? emptied : shortened;
+        List<Excerpt> ranking =
+                article.outcome() == Outcome.EMPTIED || article.outcome() == Outcome.ERROR_PAGE ? emptied : shortened;
         int rank = (int) ranking.stream()
                 .filter(other -> other.lostChars >= own.lostChars)
                 .count();
@@ -201,10 +202,8 @@ public final class CleaningReport {
             case MOSTLY_DROPPED -> "more than half removed";
             case EMPTIED -> "removed entirely";
             case KEPT_WHOLE -> "kept whole: too little would remain";
-            default ->
-                outcome == Outcome.UNKNOWN_LANGUAGE
-                        ? "kept: unsupported language"
-                        : "removed: error or access-check page";
+            case UNKNOWN_LANGUAGE -> "kept: unsupported language";
+            case ERROR_PAGE -> "removed: error or access-check page";
         };
     }
 }
