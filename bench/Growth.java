@@ -8,8 +8,8 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
 /**
- * Whether time grows faster than the text: the processor time that the built-in model takes for articles of 5 kB, as usual, and
- * for 10, 100 and 1,000 times as much. Run from the project's folder: {@code java -cp cli/target/parasift.jar bench/Growth.java}.
+ * Checks that time grows linearly with article length, by measuring the built-in model's CPU time on articles of 5 kB
+ * to 5 MB. Run {@code java -cp cli/target/parasift.jar bench/Growth.java} from the project folder.
  */
 final class Growth {
     private static final int USUAL = 5_000;
@@ -18,13 +18,15 @@ final class Growth {
 
     public static void main(String[] args) {
         Map<String, IntFunction<String>> kinds = new LinkedHashMap<>();
-        kinds.put("a story, each line another", i -> "The talks of day " + i + " went on in Geneva, officials said on Tuesday.\n");
+        kinds.put("distinct lines", i -> "The talks of day " + i + " went on in Geneva, officials said on Tuesday.\n");
         kinds.put("one endless line", i -> "On day " + i + " the talks went on in Geneva. ");
-        kinds.put("one word a line", i -> "word" + i + "\n");
+        kinds.put("one word per line", i -> "word" + i + "\n");
         kinds.put("all lines equal", i -> "The talks went on in Geneva, officials said on Tuesday.\n");
-        kinds.put("all lines equal but for a word", i -> "The talks went on in Geneva, said official" + i + " on Tuesday.\n");
+        kinds.put(
+                "all lines equal except one word",
+                i -> "The talks went on in Geneva, said official" + i + " on Tuesday.\n");
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-        System.out.printf("%-32s%12s%12s%12s%12s  kB a second of processor time%n", "", "5 kB", "50 kB", "500 kB", "5 MB");
+        System.out.printf("%-32s%12s%12s%12s%12s  kB per CPU second%n", "", "5 kB", "50 kB", "500 kB", "5 MB");
         kinds.forEach((kind, line) -> {
             time(classifier, line, 100); // so that the compiler is done
             System.out.printf("%-32s", kind);

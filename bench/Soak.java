@@ -16,9 +16,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Whether the program keeps its speed and its memory for hours: feeds it articles that never end and are never the same, under
- * a fixed heap, and prints a line a minute. Articles are counted by the processor time they take, so other load on the machine
- * hardly matters. Run from the project's folder: {@code java bench/Soak.java MINUTES}.
+ * Checks that speed and memory stay constant over hours. Feeds the program an endless stream of distinct articles
+ * under a fixed heap and prints one line per minute. Speed is measured in CPU time, so other load hardly matters. Run
+ * {@code java bench/Soak.java MINUTES} from the project folder.
  */
 final class Soak {
     private static final String HEAP = "256m";
@@ -40,7 +40,7 @@ final class Soak {
         Thread writer = new Thread(() -> feed(program), "writer");
         writer.setDaemon(true);
         writer.start();
-        System.out.printf("%6s %22s %15s%n", "minute", "MB a processor second", "MB after a GC");
+        System.out.printf("%6s %22s %15s%n", "minute", "MB per CPU second", "MB after a GC");
         int collections = 0;
         long before = 0;
         Duration usedBefore = Duration.ZERO;
@@ -94,7 +94,9 @@ final class Soak {
                 for (Path seed : seeds) {
                     Files.readAllLines(seed).stream()
                             .filter(line -> !line.isBlank())
-                            .map(line -> line.replace("\\", "\\\\").replace("\"", "\\\"").replace("\t", " "))
+                            .map(line -> line.replace("\\", "\\\\")
+                                    .replace("\"", "\\\"")
+                                    .replace("\t", " "))
                             .forEach(lines::add);
                 }
             }

@@ -10,9 +10,9 @@ import java.util.Map;
 import javax.tools.ToolProvider;
 
 /**
- * How long a start takes: of {@code --version}, of one article that is judged, and of a Java program that does nothing. They take
- * turns, nine times each; medians. Run from the project's folder on Linux: {@code java bench/Start.java}, with launchers of other
- * versions behind it to compare with.
+ * Measures start-up time as the median of nine interleaved runs of {@code --version}, of classifying one article and
+ * of an empty Java program. On Linux, run {@code java bench/Start.java} from the project folder. Pass the launchers
+ * of other versions to compare them.
  */
 final class Start {
     private static final int ROUNDS = 9;
@@ -27,7 +27,7 @@ final class Start {
 
         Map<String, List<String>> commands = new LinkedHashMap<>();
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        commands.put("a Java program that does nothing", List.of(java, "-cp", folder.toString(), "Nothing"));
+        commands.put("an empty Java program", List.of(java, "-cp", folder.toString(), "Nothing"));
         List<String> launchers = new ArrayList<>(List.of("./parasift"));
         launchers.addAll(List.of(args));
         for (List<String> words :
@@ -66,7 +66,7 @@ final class Start {
                 .start()
                 .waitFor();
         if (code != 0) {
-            throw new IOException(String.join(" ", command) + " ended with " + code);
+            throw new IOException(String.join(" ", command) + " exited with code " + code);
         }
     }
 
