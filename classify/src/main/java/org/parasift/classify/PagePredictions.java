@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -18,6 +19,9 @@ final class PagePredictions {
     /** The language check is unreliable on shorter texts, which must be declared as English or have an English word. */
     private static final int SHORT = 400;
 
+    /** Longer texts are not checked for being an error page, which saves running the text model. */
+    private static final int LONGEST_ERROR = 1000;
+
     private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
     private final ParagraphClassifier text;
@@ -29,6 +33,8 @@ final class PagePredictions {
     private final List<Verdict> byText;
 
     private final ArticleTopic topic;
+    /** The text model's explanation if the kept text is an error message or a bot check. */
+    private final @Nullable Explanation errorPage;
 
     /**
      * The topic filter's result for the kept text.
@@ -60,6 +66,13 @@ final class PagePredictions {
         boolean foreign = story.text().length() < SHORT
                 && (language.isEmpty() ? !ENGLISH.matcher(story.text()).find() : !language.startsWith("en"));
         this.topic = text.articleTopic(story, foreign);
+        this.errorPage = topic.english && story.text().length() < LONGEST_ERROR
+                ? text.classify(story).stream()
+                        .filter(verdict -> verdict.basis() == Basis.ERROR_PAGE && verdict.decision() == Decision.DROP)
+                        .findFirst()
+                        .map(verdict -> text.explainAgain(story, verdict.paragraph()))
+                        .orElse(null)
+                : null;
         this.byText =
                 unmarked && topic.english && text.model().labels().equals(LABELS) ? text.classify(article) : List.of();
     }
@@ -86,6 +99,11 @@ final class PagePredictions {
 
     Verdict verdict(Paragraph paragraph) {
         int block = paragraph.index();
+        if (errorPage != null) {
+            Verdict all = errorPage.verdict();
+            return new Verdict(
+                    paragraph, all.label(), all.probability(), all.decision(), all.probabilities(), all.basis());
+        }
         if (isByText(block)) {
             return byText.get(block);
         }
@@ -108,6 +126,10 @@ final class PagePredictions {
 
     Explanation explanation(Paragraph paragraph) {
         int block = paragraph.index();
+        if (errorPage != null) {
+            return new Explanation(
+                    verdict(paragraph), errorPage.label(), errorPage.output(), errorPage.score(), errorPage.reasons());
+        }
         if (isByText(block)) {
             return text.explainAgain(article, paragraph);
         }

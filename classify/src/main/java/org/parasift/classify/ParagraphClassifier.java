@@ -280,6 +280,9 @@ public final class ParagraphClassifier {
         if (verdict.basis() == Basis.SUBJECT) {
             return RemovalReasons.OFF_TOPIC;
         }
+        if (verdict.basis() == Basis.ERROR_PAGE) {
+            return "error or bot-check page";
+        }
         PagePredictions page = page(article);
         if (page != null) {
             return page.removalReason(verdict);

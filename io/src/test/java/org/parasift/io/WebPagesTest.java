@@ -189,6 +189,15 @@ class WebPagesTest {
     }
 
     @Test
+    void reportsAnErrorPage() {
+        String message =
+                "<p>Sorry, the page you are looking for could not be found. It may have been moved or deleted.</p>";
+        assertThat(CLEANER.clean(ArticleIO.fromHtml(page("Page not found", body(message))))
+                        .outcome())
+                .isEqualTo(Outcome.ERROR_PAGE);
+    }
+
+    @Test
     void otherModelsAndTextOnlyIgnoreMarkup() {
         WebPage page = ArticleIO.fromHtml(page("Das Freibad wird saniert", body(paragraphs(GERMAN))));
         String byText = CLEANER.clean(page.article()).text();
