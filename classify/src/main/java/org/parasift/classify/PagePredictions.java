@@ -24,7 +24,7 @@ final class PagePredictions {
 
     private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
-    private final ParagraphClassifier text;
+    private final TextModel text;
     private final Article article;
     private final BlockScores scores;
     private final boolean bodyOnly;
@@ -35,6 +35,20 @@ final class PagePredictions {
     private final ArticleTopic topic;
     /** The text model's explanation if the kept text is an error message or a bot check. */
     private final @Nullable Explanation errorPage;
+
+    /** The operations of a classifier that ignores markup. */
+    interface TextModel {
+        Model model();
+
+        List<Verdict> classify(Article article);
+
+        Explanation explain(Article article, Paragraph paragraph);
+
+        String removalReason(Article article, Verdict verdict);
+
+        /** Applies the language check and the topic filter; {@code foreign} means that the text is known not to be English. */
+        ArticleTopic topic(Article article, boolean foreign);
+    }
 
     /**
      * The topic filter's result for the kept text.
@@ -53,8 +67,8 @@ final class PagePredictions {
         }
     }
 
-    /** Classifies a page; {@code text} must be a classifier that ignores markup. */
-    PagePredictions(ParagraphClassifier text, MarkupModel markup, WebPage page, boolean bodyOnly) {
+    /** Classifies a page. */
+    PagePredictions(TextModel text, MarkupModel markup, WebPage page, boolean bodyOnly) {
         this.text = text;
         this.article = page.article();
         this.scores = new BlockScores(markup, page);
@@ -65,12 +79,12 @@ final class PagePredictions {
         String language = page.metadata().language().toLowerCase(Locale.ROOT);
         boolean foreign = story.text().length() < SHORT
                 && (language.isEmpty() ? !ENGLISH.matcher(story.text()).find() : !language.startsWith("en"));
-        this.topic = text.articleTopic(story, foreign);
+        this.topic = text.topic(story, foreign);
         this.errorPage = topic.english && story.text().length() < LONGEST_ERROR
                 ? text.classify(story).stream()
                         .filter(verdict -> verdict.basis() == Basis.ERROR_PAGE && verdict.decision() == Decision.DROP)
                         .findFirst()
-                        .map(verdict -> text.explainAgain(story, verdict.paragraph()))
+                        .map(verdict -> text.explain(story, verdict.paragraph()))
                         .orElse(null)
                 : null;
         this.byText =
@@ -131,7 +145,7 @@ final class PagePredictions {
                     verdict(paragraph), errorPage.label(), errorPage.output(), errorPage.score(), errorPage.reasons());
         }
         if (isByText(block)) {
-            return text.explainAgain(article, paragraph);
+            return text.explain(article, paragraph);
         }
         double own = scores.score(block, bodyOnly);
         return topic.score() > own

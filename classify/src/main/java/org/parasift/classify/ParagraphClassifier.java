@@ -271,7 +271,7 @@ public final class ParagraphClassifier {
     }
 
     /** Explains the text model's prediction. Reuses this thread's analysis if it classified the article last. */
-    Explanation explainAgain(Article article, Paragraph paragraph) {
+    private Explanation explainAgain(Article article, Paragraph paragraph) {
         return explanation(reopen(article), paragraph);
     }
 
@@ -300,10 +300,37 @@ public final class ParagraphClassifier {
         }
         PagePredictions known = predictions;
         if (known == null) {
-            known = new PagePredictions(textOnly(), markup.model.get(), markup.page, markup.bodyOnly);
+            known = new PagePredictions(new ByText(textOnly()), markup.model.get(), markup.page, markup.bodyOnly);
             predictions = known;
         }
         return known;
+    }
+
+    private record ByText(ParagraphClassifier classifier) implements PagePredictions.TextModel {
+        @Override
+        public Model model() {
+            return classifier.model;
+        }
+
+        @Override
+        public List<Verdict> classify(Article article) {
+            return classifier.classify(article);
+        }
+
+        @Override
+        public Explanation explain(Article article, Paragraph paragraph) {
+            return classifier.explainAgain(article, paragraph);
+        }
+
+        @Override
+        public String removalReason(Article article, Verdict verdict) {
+            return classifier.removalReason(article, verdict);
+        }
+
+        @Override
+        public PagePredictions.ArticleTopic topic(Article article, boolean foreign) {
+            return classifier.articleTopic(article, foreign);
+        }
     }
 
     @SuppressWarnings("ReferenceEquality") // a shortcut: a record compares all its paragraphs
@@ -312,7 +339,7 @@ public final class ParagraphClassifier {
     }
 
     /** Applies the language check and the topic filter to an article without classifying its paragraphs. */
-    PagePredictions.ArticleTopic articleTopic(Article article, boolean foreign) {
+    private PagePredictions.ArticleTopic articleTopic(Article article, boolean foreign) {
         Session session = open(article);
         char[] chars = article.text().toCharArray();
         if (foreign

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -35,6 +36,24 @@ public final class WebPage {
 
     PageTree tree() {
         return tree;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof WebPage page
+                && article.equals(page.article)
+                && metadata.equals(page.metadata)
+                && tree.equals(page.tree);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * article.hashCode() + metadata.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return "WebPage[" + article.paragraphs().size() + " blocks, " + metadata + "]";
     }
 
     /** Records the structure of a page while an HTML parser visits its visible nodes in order. Not thread-safe. */

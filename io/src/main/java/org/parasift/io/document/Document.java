@@ -129,7 +129,14 @@ public sealed interface Document {
      * @param rows the record's table rows, if they could be split
      */
     record Failed(String id, String reason, String source, List<TableRow> rows) implements Document {
-        /** Copies the rows. */
+        /**
+         * Copies the rows.
+         *
+         * @param id the best available name
+         * @param reason the cause, with the file name and the line or byte
+         * @param source the record's bytes in Base64 if it is one line of a file; otherwise empty
+         * @param rows the record's table rows, if they could be split
+         */
         public Failed {
             rows = List.copyOf(rows);
         }
@@ -179,7 +186,19 @@ public sealed interface Document {
             List<TableRow> rows,
             List<Integer> paragraphs,
             Optional<WebPage> page) {
-        /** Copies the lists. */
+        /**
+         * Copies the lists.
+         *
+         * @param file the file name as given, or as found in a folder
+         * @param folder the file's subfolder within the given folder, with a slash after each name
+         * @param format the file's format
+         * @param byteOrderMark whether the file starts with one; it is not part of the article
+         * @param encoding the charset that reproduces the file's bytes; empty for UTF-8
+         * @param json the record's JSON object, if it is one
+         * @param rows the record's table rows, in file order
+         * @param paragraphs the paragraph index of each row, or -1 for a blank one; empty unless rows are paragraphs
+         * @param page the markup and metadata, if the article is the text of a web page
+         */
         public Origin {
             rows = List.copyOf(rows);
             paragraphs = List.copyOf(paragraphs);

@@ -17,6 +17,8 @@ public final class BlockFeatures {
     static final int PROSE = 80;
 
     private static final int FAR = 40;
+    private static final int LONGEST_HEADLINE = 300;
+    private static final int TITLE = BlockLayout.mark("class:title");
     private static final int ARTICLE = BlockLayout.mark("tag:article");
     private static final int FIRST_CONTAINER_MARK = BlockLayout.mark("tag:figure");
     private static final int[] HEADINGS = {
@@ -99,7 +101,7 @@ public final class BlockFeatures {
         for (int i = n - 1; i >= 0; i--) {
             nextHeading[i] = i == n - 1 || heading[i + 1] == i + 1 ? i + 1 : nextHeading[i + 1];
         }
-        headline = StoryParts.headline(this, page.titles());
+        headline = findHeadline(page.titles());
         addText(page);
         addMarkup();
         addPosition();
@@ -141,6 +143,31 @@ public final class BlockFeatures {
             }
         }
         return 0;
+    }
+
+    /** Returns the block that best combines the declared title, a heading tag and prose after it; -1 if none does. */
+    private int findHeadline(List<String> titles) {
+        int length = titles.stream()
+                .mapToInt(String::length)
+                .filter(chars -> chars > 0)
+                .min()
+                .orElse(1);
+        int best = -1;
+        double most = 0.6;
+        for (int i = 0; i < n; i++) {
+            double covered = Math.min(1, 1.5 * blocks.get(i).text().length() / length);
+            double score = Math.max(0, title[i]) * covered
+                    + (layout.has(i, HEADINGS[0]) ? 0.6 : headingLevel(i) > 0 ? 0.2 : 0)
+                    + (layout.isOwn(i, TITLE) ? 0.1 : 0)
+                    + Math.min(0.2, prose.fraction(i + 1, i + 30))
+                    - 0.3 * link(i)
+                    - (size(i) < 15 ? 0.15 : 0);
+            if (score > most && size(i) < LONGEST_HEADLINE) {
+                most = score;
+                best = i;
+            }
+        }
+        return best;
     }
 
     private void addText(PageTree page) {

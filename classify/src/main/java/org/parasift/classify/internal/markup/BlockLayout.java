@@ -214,6 +214,12 @@ final class BlockLayout {
         return nearest(block, mark) != 0;
     }
 
+    /** Returns whether a mark is on an element that contains little more than the block. */
+    boolean isOwn(int block, int mark) {
+        int e = nearest(block, mark);
+        return e != 0 && blocks(e) <= 3;
+    }
+
     /** Returns whether the page has almost no class names and the block has only neutral marks. */
     boolean isPlain(int block) {
         return fewNames

@@ -1,7 +1,6 @@
 package org.parasift.classify.internal.markup;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -32,12 +31,10 @@ public final class StoryParts {
         }
     }
 
-    private static final int H1 = BlockLayout.mark("tag:h1");
     private static final int TABLE = BlockLayout.mark("tag:table");
     private static final int FIGCAPTION = BlockLayout.mark("tag:figcaption");
     private static final int CAPTION = BlockLayout.mark("class:caption");
     private static final int CREDIT = BlockLayout.mark("class:credit");
-    private static final int TITLE = BlockLayout.mark("class:title");
     private static final int STANDFIRST = BlockLayout.mark("class:standfirst");
     private static final long CREDIT_CUE = BlockText.cue("credit");
     private static final int[] ELSEWHERE = Stream.of(
@@ -63,31 +60,6 @@ public final class StoryParts {
     private static final int LONGEST = 600;
 
     private StoryParts() {}
-
-    /** Returns the block that best combines the declared title, a heading tag and prose after it; -1 if none does. */
-    static int headline(BlockFeatures page, List<String> titles) {
-        int length = titles.stream()
-                .mapToInt(String::length)
-                .filter(chars -> chars > 0)
-                .min()
-                .orElse(1);
-        int best = -1;
-        double most = 0.6;
-        for (int i = 0; i < page.count(); i++) {
-            double covered = Math.min(1, 1.5 * page.blocks.get(i).text().length() / length);
-            double score = Math.max(0, page.title[i]) * covered
-                    + (page.layout.has(i, H1) ? 0.6 : page.headingLevel(i) > 0 ? 0.2 : 0)
-                    + (isOwn(page, i, TITLE) ? 0.1 : 0)
-                    + Math.min(0.2, page.prose.fraction(i + 1, i + 30))
-                    - 0.3 * page.link(i)
-                    - (page.size(i) < 15 ? 0.15 : 0);
-            if (score > most && page.size(i) < LONGEST / 2.0) {
-                most = score;
-                best = i;
-            }
-        }
-        return best;
-    }
 
     /**
      * Returns the part of each block.
@@ -163,7 +135,7 @@ public final class StoryParts {
             boolean subheading = i == page.headline + 1 && page.headingLevel(i) > 0;
             if (apart
                     && body.fraction(i, i + 1) < 0.5
-                    && (isOwn(page, i, STANDFIRST) || page.description[i] > 0.7 || subheading)) {
+                    && (page.layout.isOwn(i, STANDFIRST) || page.description[i] > 0.7 || subheading)) {
                 return i;
             }
             if (story[i] && page.size(i) > BlockFeatures.PROSE) {
@@ -184,14 +156,14 @@ public final class StoryParts {
 
     private static boolean isCaption(BlockFeatures page, int block) {
         int figcaption = page.layout.nearest(block, FIGCAPTION);
-        return (figcaption != 0 && page.layout.blocks(figcaption) <= 8) || isOwn(page, block, CAPTION);
+        return (figcaption != 0 && page.layout.blocks(figcaption) <= 8) || page.layout.isOwn(block, CAPTION);
     }
 
     private static boolean isDescriptive(BlockFeatures page, int block) {
-        boolean credit =
-                (page.layout.nearest(block, CREDIT) > page.layout.nearest(block, CAPTION) && isOwn(page, block, CREDIT))
-                        || page.text.has(block, CREDIT_CUE)
-                        || page.blocks.get(block).text().startsWith("©");
+        boolean credit = (page.layout.nearest(block, CREDIT) > page.layout.nearest(block, CAPTION)
+                        && page.layout.isOwn(block, CREDIT))
+                || page.text.has(block, CREDIT_CUE)
+                || page.blocks.get(block).text().startsWith("©");
         return page.size(block) >= (credit ? 60 : SHORTEST_CAPTION)
                 && page.link(block) < 0.7
                 && page.text.original[block] == block;
@@ -207,11 +179,5 @@ public final class StoryParts {
             }
         }
         return false;
-    }
-
-    /** Returns whether a mark is on an element that contains little more than the block. */
-    private static boolean isOwn(BlockFeatures page, int block, int mark) {
-        int e = page.layout.nearest(block, mark);
-        return e != 0 && page.layout.blocks(e) <= 3;
     }
 }
