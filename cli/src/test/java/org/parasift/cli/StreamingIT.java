@@ -23,7 +23,7 @@ class StreamingIT {
         clean --to jsonl                  | id,text | 1,Talks           | "id": "1"
         classify --from lines --to labels | ''      | Subscribe now     | spam
         clean --to jsonl                  | id\ttext | 1\tTalks         | "id": "1"
-        clean --to jsonl                  | url,position,text | a,1,Talks | "position": "1"
+        clean --to jsonl                  | doc_id,position,text | a,1,Talks | "position": "1"
         clean --to jsonl --lenient        | ''      | {"text": "Talks"  | broken JSON
         """)
     void everyRecordIsAnsweredBeforeTheNext(String command, String header, String record, String answer)

@@ -159,9 +159,37 @@ class TableOutputTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"{'parasift': {'a': ','},/ 'text': 'Advert'}", "{'text': 'Advert', 'parasift': {'a': [1, 2]}}"})
+            strings = {
+                "{'parasift': {'a': ',', 'status': 'ok'},/ 'text': 'Advert'}",
+                "{'text': 'Advert', 'parasift': {'status': 'ok', 'a': [1, 2]}}"
+            })
     void anEarlierResultIsReplacedAndRestored(String record) throws IOException {
-        assertThat(roundTrip(json(record), "out.jsonl")).containsOnlyOnce("\"parasift\"");
+        assertThat(roundTrip(json(record), "out.jsonl"))
+                .containsOnlyOnce("\"parasift\"")
+                .doesNotContain("parasift.1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "'mine'", "{'a': 1}"})
+    void aFieldNamedParasiftIsRenamed(String value) throws IOException {
+        assertThat(roundTrip(json("{'parasift': " + value + ", 'text': 'Talks'}"), "out.jsonl")
+                        .replace('"', '\''))
+                .startsWith("{'parasift.1': " + value + ", 'text': 'Talks', 'parasift': {");
+    }
+
+    @Test
+    void whatAWrapperHoldsBesidesArticlesIsReported() throws IOException {
+        Path in = json("{'feeds': [{'site': 'a', 'articles': [{'text': 'Talks'}]}], 'more': ['Envoys meet in Oman']}");
+        assertThat(clean(in, "out.jsonl").err())
+                .contains("'site': fields outside the articles", "'more': a text in an unrecognized field");
+    }
+
+    @Test
+    void anEmptyXmlRowPassesThrough() throws IOException {
+        Path in = Files.writeString(
+                root.resolve("in.xml"), "<data><row><text>Talks</text></row><row><text/></row></data>");
+        assertThat(clean(in, "out.csv").code()).isZero();
+        assertThat(root.resolve("out.csv")).content().endsWith("in:2,\n");
     }
 
     @Test

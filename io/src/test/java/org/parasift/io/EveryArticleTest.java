@@ -83,6 +83,7 @@ class EveryArticleTest {
         a.txt  | Cover␊  1 of 2 DOCUMENTS␊%␊  2 of 2 DOCUMENTS␊%
         a.txt  | %␊Document LBA0000020310303er3300001␊%␊Document J000000020310304er3400002
         a.csv  | url,position,text␊a,1,%␊b,2,%␊c,1,%
+        a.csv  | url,position,text␊a,1,%␊a,2,%
         a.csv  | url,position,text␊a,1,%␊a,1,%␊b,2,%␊b,2,%
         a.csv  | url,position,text␊a,1,%␊a,4,%␊b,2,%␊b,7,%
         a.csv  | url,position,text␊a,1,%␊a,2,%␊b,3,%␊b,4,%

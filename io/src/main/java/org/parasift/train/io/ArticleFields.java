@@ -2,8 +2,6 @@ package org.parasift.train.io;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * name than was asked for counts only if the first record has one there. Owned by one thread.
  */
 final class ArticleFields {
-    /** Few news paragraphs are this long. */
-    private static final int ARTICLE_CHARS = 400;
 
     private final RecordOptions options;
     private final Notices notices;
@@ -32,7 +28,7 @@ final class ArticleFields {
     }
 
     /** Returns whether the supposed paragraph number may as well be a rank or row number, as {@code position} often is. */
-    boolean isAmbiguous(Map<Field, String> names) {
+    private boolean isAmbiguous(Map<Field, String> names) {
         FieldNames fields = options.fields();
         return names.containsKey(Field.ARTICLE)
                 && !fields.isNamed(Field.ARTICLE)
@@ -41,45 +37,30 @@ final class ArticleFields {
                         .matches("position|pos|order|seq|sequence|index|idx|line.*");
     }
 
-    /**
-     * Treats records as whole texts if their article names rarely repeat or most of them have several lines. Rows that
-     * share only a URL or title must also look like paragraphs.
-     */
-    void sample(Map<Field, String> names, List<DataRecord> records) {
-        Map<String, List<DataRecord>> articles =
-                records.stream().collect(Collectors.groupingBy(record -> record.text(Field.ARTICLE)));
+    /** Returns whether only the data can tell if rows are paragraphs. */
+    boolean needsSample(Map<Field, String> names) {
+        return isAmbiguous(names) && !areArticles(names);
+    }
+
+    /** In unlabelled data, a URL or title with a generic number describes an article. */
+    private boolean areArticles(Map<Field, String> names) {
+        return isAmbiguous(names)
+                && (options.apart()
+                        || (!options.fields().isWanted(Field.LABEL)
+                                && FieldNames.plain(names.getOrDefault(Field.ARTICLE, ""))
+                                        .matches(".*(url|link|uri|title|headline)")));
+    }
+
+    /** Treats records as whole texts if their article names rarely repeat or most of them have several lines. */
+    void sample(List<DataRecord> records) {
+        long distinct = records.stream()
+                .map(record -> record.text(Field.ARTICLE))
+                .distinct()
+                .count();
         long multiLine = records.stream()
                 .filter(record -> record.text(Field.TEXT).strip().contains("\n"))
                 .count();
-        boolean descriptive =
-                FieldNames.plain(names.getOrDefault(Field.ARTICLE, "")).matches(".*(url|link|uri|title|headline)");
-        wholeTexts = articles.size() > 0.8 * records.size()
-                || 2 * multiLine > records.size()
-                || (descriptive
-                        && !articles.containsKey("")
-                        && 2
-                                        * articles.values().stream()
-                                                .filter(ArticleFields::areParagraphs)
-                                                .mapToLong(List::size)
-                                                .sum()
-                                <= records.size());
-    }
-
-    /** Returns whether rows are numbered from 0 or 1 without gaps, differ, and are mostly shorter than an article. */
-    private static boolean areParagraphs(List<DataRecord> rows) {
-        int[] numbers = rows.stream()
-                .mapToInt(row -> ArticleRows.number(row.text(Field.PARAGRAPH)))
-                .sorted()
-                .toArray();
-        List<String> texts = rows.stream().map(row -> row.text(Field.TEXT)).toList();
-        return numbers[0] <= 1
-                && IntStream.range(0, numbers.length).allMatch(i -> numbers[i] == numbers[0] + i)
-                && (rows.size() == 1 || 2 * texts.stream().distinct().count() > rows.size())
-                && 2
-                                * texts.stream()
-                                        .filter(text -> text.length() >= ARTICLE_CHARS)
-                                        .count()
-                        <= rows.size();
+        wholeTexts = distinct > 0.8 * records.size() || 2 * multiLine > records.size();
     }
 
     /** Looks at a record; the first one decides. The names are those that the file has for its fields. */
@@ -109,7 +90,7 @@ final class ArticleFields {
             return;
         }
         known = true;
-        wholeTexts |= options.apart() && isAmbiguous(names);
+        wholeTexts |= areArticles(names);
         boolean numbered =
                 !paragraph.isEmpty() && (asked || ArticleRows.number(values.getOrDefault(Field.PARAGRAPH, "")) >= 0);
         inArticles = !wholeTexts && names.containsKey(Field.ARTICLE) && (inOrder || numbered);

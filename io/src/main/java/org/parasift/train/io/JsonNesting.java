@@ -26,7 +26,7 @@ final class JsonNesting {
 
     /** The titles and descriptions in these members do not belong to articles. */
     private static final Pattern MEDIA =
-            Pattern.compile("(?i).*(image|photo|media|video|picture|thumbnail|author|tag|categor|source).*");
+            Pattern.compile("(?i).*(image|photo|media|video|picture|thumbnail|author|tag|keyword|categor|source).*");
 
     private final JsonFields fields;
 
@@ -40,11 +40,12 @@ final class JsonNesting {
      * @param starts the offset of each object to read
      * @param unread the member name of each text outside those objects
      * @param arrays the names of the members that hold those objects
+     * @param values the names of the scalar members
      */
-    record Contents(List<Integer> starts, List<String> unread, Set<String> arrays) {}
+    record Contents(List<Integer> starts, List<String> unread, Set<String> arrays, List<String> values) {}
 
     Contents contents(String wrapper) {
-        Contents contents = new Contents(new ArrayList<>(), new ArrayList<>(), new HashSet<>());
+        Contents contents = new Contents(new ArrayList<>(), new ArrayList<>(), new HashSet<>(), new ArrayList<>());
         try (JsonParser parser = JsonFields.parser(wrapper)) {
             parser.nextToken();
             while (parser.nextToken() == JsonToken.FIELD_NAME) {
@@ -72,8 +73,14 @@ final class JsonNesting {
                 JsonNode object = parser.readValueAsTree();
                 texts = texts || containsText(object, true);
                 inObjects += texts ? 0 : unreadTexts(object, depth > 0);
-            } else if (token == JsonToken.VALUE_STRING && isProse(parser.getText(), depth > 0)) {
+            } else if (token == JsonToken.VALUE_STRING
+                    && (isProse(parser.getText(), depth > 0)
+                            || (depth > 0
+                                    && isHeadline(parser.getText())
+                                    && !MEDIA.matcher(name).matches()))) {
                 strings++;
+            } else if (depth == 0 && token.isScalarValue() && token != JsonToken.VALUE_NULL) {
+                into.values.add(name);
             }
         } while (depth > 0);
         if (texts) {
@@ -100,12 +107,18 @@ final class JsonNesting {
         int count = node.isTextual() && isProse(node.asText(), inArray) ? 1 : 0;
         int own = 0;
         for (JsonNode child : node) {
-            int texts = unreadTexts(child, inArray || node.isArray());
+            int texts = node.isArray() && child.isTextual() && isHeadline(child.asText())
+                    ? 1
+                    : unreadTexts(child, inArray || node.isArray());
             own += child.isTextual() && node.isObject() ? texts : 0;
             count += child.isTextual() && node.isObject() ? 0 : texts;
         }
         boolean titled = inArray && hasTitle(node) && (node.has("description") || node.has("summary"));
         return count + (own > 0 || titled ? 1 : 0);
+    }
+
+    private static boolean isHeadline(String value) {
+        return value.strip().split("\\s+", 2).length == 2;
     }
 
     /** In an array, a single sentence counts as a text. */

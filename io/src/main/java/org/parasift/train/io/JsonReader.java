@@ -228,6 +228,11 @@ public final class JsonReader extends DataReader {
         if (contents.starts().isEmpty() && !(mayBeEmpty && isEmptyPage(JsonFields.tree(line)))) {
             return false;
         }
+        if (!labelled && !contents.values().isEmpty()) {
+            notices.add(
+                    "fields outside the articles are not copied to them",
+                    where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
+        }
         objects.open(byteOffsets(line, contents.starts()));
         arrays.addAll(arrays.size() < MOST_NAMES ? contents.arrays() : Set.of());
         fields.forget();

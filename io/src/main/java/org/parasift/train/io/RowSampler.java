@@ -39,8 +39,8 @@ final class RowSampler {
 
     @Nullable
     DataRecord next(Map<Field, String> names) throws IOException {
-        if (!begun && articles.isAmbiguous(names)) {
-            sample(names);
+        if (!begun && articles.needsSample(names)) {
+            sample();
         }
         begun = true;
         Buffered buffered = ahead.poll();
@@ -63,7 +63,7 @@ final class RowSampler {
         return row;
     }
 
-    private void sample(Map<Field, String> names) {
+    private void sample() {
         long chars = 0;
         try {
             for (DataRecord record = source.read(); record != null; record = source.read()) {
@@ -77,6 +77,6 @@ final class RowSampler {
         } catch (IOException | MalformedDataException e) {
             failure = e;
         }
-        articles.sample(names, ahead.stream().map(Buffered::record).toList());
+        articles.sample(ahead.stream().map(Buffered::record).toList());
     }
 }

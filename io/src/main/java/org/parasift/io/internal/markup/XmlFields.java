@@ -41,7 +41,7 @@ final class XmlFields {
             }
         }
         for (Element child : element.children()) {
-            if (skipped.test(child) || EXCLUDED.contains(name(child))) {
+            if (skipped.test(child) || (EXCLUDED.contains(name(child)) && child.childrenSize() > 0)) {
                 continue;
             }
             String own = key(key, child.tagName());

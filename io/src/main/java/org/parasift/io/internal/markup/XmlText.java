@@ -76,6 +76,11 @@ public final class XmlText {
         List<Article> articles = new ArrayList<>();
         List<Element> roots = Jsoup.parse(xml, "", Parser.xmlParser()).children();
         for (Element root : roots) {
+            // MySQL and Solr name their columns in an attribute.
+            for (Element field : root.select(
+                    ":is(row, doc, record, item) > :is(field, column, str, arr, int, long, date)[name~=\\S]")) {
+                field.tagName(field.attr("name").strip()).removeAttr("name");
+            }
             String other = OTHERS.get(name(root));
             if (other != null) {
                 throw new MalformedDataException(0, other, "articles; see --from text");
@@ -133,6 +138,7 @@ public final class XmlText {
                         || ((whole || inText.contains(child))
                                 && !XmlRecords.TITLES.contains(name(child))
                                 && !ABOUT.contains(name(child))
+                                && !name(child).equals("head")
                                 && record.equals(child.parent())));
         String id = record.hasAttr("xml:id") ? record.attr("xml:id") : record.attr("id");
         return new Article(

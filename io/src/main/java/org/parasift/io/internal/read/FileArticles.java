@@ -143,10 +143,7 @@ final class FileArticles extends DocumentReader {
 
     private void add(String id, String text, Document.Origin origin) {
         documents.add(
-                options.emptyRows()
-                                && format == Format.XML
-                                && text.isBlank()
-                                && origin.rows().get(0).cells().size() > 2
+                options.emptyRows() && format == Format.XML && text.isBlank() && !id.equals(InputFiles.id(name))
                         ? new Document.Text(id, ParagraphSplitter.split(id, ""), origin)
                         : Document.of(id, text, options.whole(), InputFiles.shown(name), origin));
     }

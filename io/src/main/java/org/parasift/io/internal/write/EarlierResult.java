@@ -1,6 +1,7 @@
 package org.parasift.io.internal.write;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.parasift.train.io.JsonObject;
 
 /**
@@ -8,9 +9,13 @@ import org.parasift.train.io.JsonObject;
  *
  * @param start its offset in the object's line; the range includes one adjacent comma
  * @param end the end offset, exclusive
+ * @param foreign whether the member is the user's own; it is then renamed instead
  */
-record EarlierResult(int start, int end) {
+record EarlierResult(int start, int end, boolean foreign) {
     static final String MEMBER = "parasift";
+
+    private static final Pattern RESULT =
+            Pattern.compile("(?s)\"parasift\"\\s*+:\\s*+\\{.*\"status\"\\s*+:\\s*+\"(ok|error)\"");
 
     static Optional<EarlierResult> in(JsonObject json) {
         String line = json.line();
@@ -28,9 +33,13 @@ record EarlierResult(int start, int end) {
                 boolean holdsText = json.start() > separator && json.start() < i;
                 String member =
                         holdsText ? "" : line.substring(separator + 1, i).strip();
-                if (member.startsWith(key) && member.endsWith("}")) {
+                if (member.startsWith(key)) {
+                    if (!RESULT.matcher(member).lookingAt()) {
+                        int name = line.indexOf(key, separator) + 1;
+                        return Optional.of(new EarlierResult(name, name + MEMBER.length(), true));
+                    }
                     int shift = line.charAt(separator) == '{' && c == ',' ? 1 : 0;
-                    return Optional.of(new EarlierResult(separator + shift, i + shift));
+                    return Optional.of(new EarlierResult(separator + shift, i + shift, false));
                 }
                 separator = i;
             } else if (c == '{' || c == '[') {
@@ -45,9 +54,11 @@ record EarlierResult(int start, int end) {
     /** Returns the object without an earlier result. Its line breaks still refer to the complete line. */
     static JsonObject removeFrom(JsonObject json) {
         return in(json).map(found -> {
-                    int shift = found.start < json.start() ? found.end - found.start : 0;
-                    String line =
-                            json.line().substring(0, found.start) + json.line().substring(found.end);
+                    String renamed = found.foreign ? MEMBER + ".1" : "";
+                    int shift = found.start < json.start() ? found.end - found.start - renamed.length() : 0;
+                    String line = json.line().substring(0, found.start)
+                            + renamed
+                            + json.line().substring(found.end);
                     return new JsonObject(
                             line,
                             json.id(),

@@ -57,10 +57,14 @@ public final class RemovedRecord {
                     .json()
                     .ifPresent(json -> putPlace(line, json, text.article().text()));
         }
-        boolean nullText =
-                text.origin().json().filter(json -> json.text().isEmpty()).isPresent();
+        // A null text or a renamed field cannot be rebuilt from the spans.
+        boolean verbatim = text.origin()
+                .json()
+                .filter(json -> json.text().isEmpty()
+                        || EarlierResult.in(json).filter(EarlierResult::foreign).isPresent())
+                .isPresent();
         if (asJson || plain) {
-            byte[] source = nullText ? source(text) : source(text.origin().rows());
+            byte[] source = verbatim ? source(text) : source(text.origin().rows());
             putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
         }
         return line + "\n";

@@ -62,6 +62,15 @@ class XmlTextTest {
     }
 
     @Test
+    void columnsMayHaveAnyNameOrBeNamedInAnAttribute() {
+        String row =
+                "<row><field name='id'>7</field><comments>3</comments><head>Talks</head><field name='body'>They met.</field></row>";
+        assertThat(XmlText.of("<resultset>" + row + "</resultset>"))
+                .containsExactly(new XmlText.Article(
+                        "7", "Talks\n\nThey met.\n", Map.of("id", "7", "comments", "3", "head", "Talks")));
+    }
+
+    @Test
     void aSingleAtomEntryKeepsItsIdAndAuthor() {
         assertThat(
                         XmlText.of(
