@@ -33,7 +33,7 @@ final class LayoutColumns {
 
     static final List<String> NAMES = Stream.of(
                     Stream.of(LineForm.values()).map(LineForm::feature),
-                    named("line:", "joined table update comment-marker copies copies-before sentences best-sentence"),
+                    named("line:", "table update comment-marker copies copies-before sentences best-sentence"),
                     named("line:", "best-sentence-page best-sentence-notice best-sentence-chars worst-sentence"),
                     named("context:", "error-page links-around numbers-around from-headline after-comment-marker"),
                     named("context:", "comment-markers comments-around page-before page-after"))
@@ -46,12 +46,14 @@ final class LayoutColumns {
                     + "|(?:join the|what (?:our )?readers) \\w+|(?:like\\W+|log in to |leave a )?reply(?:\\W+(?:share|report|like))*\\W*|(?:\\S+ ){1,3}(?:says|wrote):)");
     private static final Pattern TIMESTAMP = Pattern.compile("(?i)\\W?(?:[\\w ,(]{0,28}?\\d{1,2}[:.]\\d\\d"
             + "(?: ?[ap]\\.?m\\b\\.?)?(?: (?-i:[A-Z]{2,4})\\b| local time)?|(?:update|latest|breaking)[\\w ,(]{0,24}(?=\\)?:))"
-            + "[\\])]?(?: ?[:.|–—-])? (?=(?-i:[\\p{Lu}\"“]).{24})");
+            + "[\\])]?(?: ?[:.|–—-])? (?=(?-i:[\\p{Lu}\"“]).{10})");
+    private static final Pattern ATTRIBUTION = Pattern.compile("\\b(?:said|says|according to)\\b");
     private static final Pattern NUMBER = Pattern.compile("[-+−]?[$€£]?\\d[\\d.,]*+ ?(?:%|\\p{L}{1,8})?");
 
     private static final int SHORT_LINE = 50;
     private static final int LONGEST_CELL = 20;
     private static final int SHORTEST_SENTENCE = 25;
+    private static final int SHORTEST_STORY_SENTENCE = 12;
     private static final int PROSE = 60;
     private static final int MOST_SENTENCES = 24;
     private static final int FAR = 40;
@@ -187,7 +189,11 @@ final class LayoutColumns {
                 balance += line.text.length() * Math.max(-1, Math.min(1, 1 - 2 * error / UNLIKE_ERROR));
             }
         }
-        return message && balance > 0;
+        // News about blocked sites quotes error messages, but error pages cite no sources.
+        return message
+                && balance > 0
+                && Arrays.stream(lines, 0, size)
+                        .noneMatch(line -> ATTRIBUTION.matcher(line.text).find());
     }
 
     boolean isErrorPage() {
@@ -206,7 +212,6 @@ final class LayoutColumns {
         }
         int textStart = line.first > CLEARLY_STORY && timestamp.reset(line.text).lookingAt() ? timestamp.end() : 0;
         int at = from + FORMS;
-        into[at++] = layout.linesIn(p);
         into[at++] = layout.isTable(p) ? 1 : 0;
         into[at++] = textStart > 0 ? 1 : 0;
         into[at++] = line.isCommentMarker ? 1 : 0;
@@ -261,7 +266,7 @@ final class LayoutColumns {
             }
             opensAsNotice |= start == textStart && spam + page > 0 && (spam < BLATANT || end - start > PROSE);
             into[at]++;
-            if (end - start >= SHORTEST_SENTENCE
+            if (end - start >= SHORTEST_STORY_SENTENCE
                     && SentenceEnds.isTerminated(text, end)
                     && spam + page < into[at + 1] + into[at + 2]) {
                 into[at + 1] = spam;

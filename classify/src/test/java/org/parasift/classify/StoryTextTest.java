@@ -64,6 +64,16 @@ class StoryTextTest {
         assertThat(cleaned.outcome()).isEqualTo(Outcome.ERROR_PAGE);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Peru reopens border\nLorries crossed from Ecuador on Monday after eleven days.",
+                "Serbia recalls envoy\nKosovo had closed two crossings in the north."
+            })
+    void keepsNewsBriefs(String brief) {
+        assertThat(cleaner.anySubject().clean(brief).text()).isEqualTo(brief);
+    }
+
     @Test
     void newsAboutBlockedSitesIsNoErrorPage() {
         String news =

@@ -47,9 +47,9 @@ final class AuxiliaryScores {
         List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
         AuxiliaryScores scores = new AuxiliaryScores(words, seed);
         return List.of(
-                scores.add(sample(all, row -> !NewsData.isSpam(row) && WebPages.contains(row), 1), false, 1)
-                        .add(sample(story, row -> !WebPages.contains(row), 2), false, 1)
-                        .add(sample(all, row -> NewsData.isSpam(row) && WebPages.contains(row), 1), true, 1)
+                scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsData.isWebPage(row), 1), false, 1)
+                        .add(sample(story, row -> !NewsData.isWebPage(row), 2), false, 1)
+                        .add(sample(all, row -> NewsData.isSpam(row) && NewsData.isWebPage(row), 1), true, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
                         .fit(NAMES.get(0)),
                 scores.add(story, false, 1)
@@ -79,18 +79,22 @@ final class AuxiliaryScores {
     private List<Example> drawn(String list, int count) {
         SplittableRandom random = new SplittableRandom(seed);
         return IntStream.range(0, count)
-                .mapToObj(i -> TextScoreTraining.line(Phrases.draw(list, random), NewsData.SPAM, ""))
+                .mapToObj(i -> alone(Phrases.draw(list, random), true))
                 .toList();
     }
 
     private AuxiliaryScores add(List<Example> examples, boolean positive, float weight) {
         for (Example row : examples) {
-            // An article of its own: a sample of the lines does not require tokenizing the whole page.
-            Article alone = Article.of(Integer.toString(rows.size()), List.of(row.text()));
-            rows.add(new Example(alone, 0, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "", Sure.YES, "", 0));
+            rows.add(alone(row.text(), positive));
             weights.add(weight);
         }
         return this;
+    }
+
+    /** Makes a line an article of its own, so that sampling it does not require tokenizing its whole page. */
+    private Example alone(String text, boolean positive) {
+        Article article = Article.of(Integer.toString(rows.size()), List.of(text));
+        return new Example(article, 0, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "", Sure.YES, "", 0);
     }
 
     /** Fits a score on the rows added since the last call. */

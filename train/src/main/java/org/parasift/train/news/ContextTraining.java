@@ -80,7 +80,7 @@ public final class ContextTraining {
                 .parallel()
                 .mapToObj(fold -> {
                     Map<Boolean, List<Example>> isWeb =
-                            folds.pages(fold).stream().collect(Collectors.partitioningBy(WebPages::contains));
+                            folds.pages(fold).stream().collect(Collectors.partitioningBy(NewsData::isWebPage));
                     ContextTable table = new ContextTable(first.models().get(fold));
                     table.add(folds.labelled(fold), sites::of);
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);
@@ -181,7 +181,7 @@ public final class ContextTraining {
         table.addSpliced(SyntheticArticles.make(pool, SPLICES, own), WEIGHT_OF_SPLICES);
         table.add(SyntheticLayouts.make(pool, siteLines, LAYOUTS, own), row -> WEIGHT_OF_LAYOUTS);
         table.add(
-                SyntheticDamage.make(held, DAMAGED, own),
+                SyntheticDamage.make(all.with(held.labelled(), held.pages(), all.raw(), titles), DAMAGED, own),
                 row -> row.kind().equals(SyntheticDamage.FOCUS) ? 1 : WEIGHT_OF_DAMAGED);
         NewsData withTitles =
                 all.with(held.labelled(), held.pages(), all.raw(), titles).withoutWebPages();

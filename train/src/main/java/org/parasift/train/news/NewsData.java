@@ -45,6 +45,9 @@ public record NewsData(
     /** All labels, sorted. */
     public static final List<String> LABELS = List.of(ON_TOPIC, SPAM);
 
+    /** Starts the ID of a page labelled from a benchmark's ground truth. */
+    static final String WEB_PAGE = "web:";
+
     public NewsData {
         labelled = List.copyOf(labelled);
         pages = List.copyOf(pages);
@@ -98,10 +101,14 @@ public record NewsData(
                 .toList();
     }
 
-    /** Returns the data without the pages labelled by {@link WebPages}. */
+    /** Whether a row's label comes from a benchmark's ground truth, which is too noisy for the first stage and for metrics. */
+    static boolean isWebPage(Example row) {
+        return row.article().id().startsWith(WEB_PAGE);
+    }
+
+    /** Returns the data without {@linkplain #isWebPage web pages}. */
     NewsData withoutWebPages() {
-        return with(
-                labelled, pages.stream().filter(row -> !WebPages.contains(row)).toList(), raw, headlines);
+        return with(labelled, pages.stream().filter(row -> !isWebPage(row)).toList(), raw, headlines);
     }
 
     /** The same with other sites of labelled and raw articles, by the article's id and its site. */

@@ -113,7 +113,8 @@ public final class NewsDataReader {
                 jsonLines(folder.resolve(name), (page, line) -> records.add(page));
                 pagesRead.addAll(records.parallelStream()
                         .filter(page -> page.path("language").asText().equals("en"))
-                        .flatMap(page -> WebPages.rows(page).stream())
+                        .flatMap(page ->
+                                WebPages.rows(page, domain(page.path("site").asText())).stream())
                         .toList());
             }
         }

@@ -83,7 +83,9 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         double drop = Scores.thresholdKeeping(
                 NewsData.LABELS, rows.stream().map(usual::applyTo).toList(), BUILT_IN_KEPT);
         return new NewsDecisions(
-                usual.calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, Math.max(drop, usual.policy.drop())));
+                usual.calibration,
+                new DecisionPolicy(
+                        NewsData.SPAM, REVIEW, Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000));
     }
 
     /** What must be added to uncalibrated log-odds so that 0 is an even chance. */

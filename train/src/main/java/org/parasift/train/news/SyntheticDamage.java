@@ -2,7 +2,9 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
@@ -14,19 +16,24 @@ import org.parasift.train.corpus.Sure;
 
 /**
  * Adds scraping defects to labelled articles: boilerplate attached to a sentence, tables, narrow columns, timestamps, line breaks at
- * links, reader comments, notices and repeated blocks. It also generates error pages. The same data and seed give the same rows.
+ * links, reader comments, notices and repeated blocks. It also generates error pages and news briefs. The same data and seed give the same rows.
  */
 final class SyntheticDamage {
     private static final Set<String> SITE_KINDS = Set.of("promo", "furniture", "byline");
     private static final Pattern PERSONAL = Pattern.compile("\\b(I|[Ww]e|[Yy]ou|[Mm]y|[Oo]ur)\\b");
     private static final Pattern ATTRIBUTED = Pattern.compile("\\b(said|says|told|wrote|added)\\b");
     private static final int LONGEST = 16;
+    private static final int BRIEF_EVERY = 3;
 
     /** The kind of the rows that show a defect, unlike the copied rows around them. */
     static final String FOCUS = "damage";
 
     private final List<List<Example>> articles;
     private final List<String> titles;
+
+    /** The articles' own headlines, by ID. */
+    private final Map<String, String> headlines = new HashMap<>();
+
     private final List<String> siteLines;
     private final List<String> notices;
     private final List<String> comments;
@@ -43,6 +50,7 @@ final class SyntheticDamage {
                 .filter(rows -> rows.stream().filter(SyntheticDamage::isProse).count() >= 8)
                 .toList();
         titles = data.headlines();
+        data.raw().forEach(raw -> headlines.put(raw.article().id(), raw.title()));
         List<Example> spam = Stream.concat(data.labelled().stream(), data.pages().stream())
                 .filter(row -> row.sure() == Sure.YES
                         && NewsData.isSpam(row)
@@ -72,6 +80,9 @@ final class SyntheticDamage {
         if (!maker.articles.isEmpty() && !maker.siteLines.isEmpty() && !maker.titles.isEmpty()) {
             for (int i = 0; i < count; i++) {
                 rows.addAll(maker.article("damaged-" + i));
+                if (i % BRIEF_EVERY == 0) {
+                    rows.addAll(maker.brief("brief-" + i));
+                }
             }
         }
         return rows;
@@ -82,15 +93,15 @@ final class SyntheticDamage {
         begin(source);
         // The end of the story must weigh as much as the boilerplate that follows it.
         parts.add(focus(parts.remove(parts.size() - 1)));
-        if (random.nextInt(10) == 0) {
+        if (random.nextInt(16) == 0) {
             insertSubHeadings();
         }
-        switch (random.nextInt(21)) {
+        switch (random.nextInt(22)) {
             case 0, 1, 2, 3 -> attachBoilerplate();
             case 4, 15, 16 -> insertTable();
             case 5 -> wrap();
             case 6, 7 -> endShortly();
-            case 8 -> addTimestamps();
+            case 8, 20 -> addTimestamps();
             case 9 -> breakAtLinks();
             case 10, 11 -> addComments();
             case 12, 13, 19 -> addNotices();
@@ -100,6 +111,32 @@ final class SyntheticDamage {
         }
         for (int left = random.nextBoolean() ? 0 : random.nextInt(4); left > 0; left--) {
             parts.add(spam(random.nextInt(3) == 0 ? pick(titles) : pick(siteLines)));
+        }
+        return SyntheticParagraph.rows(id, parts, source.get(0).site());
+    }
+
+    /** Makes a news brief of up to three sentences, so that shortness is not mistaken for a sign of an error page. */
+    private List<Example> brief(String id) {
+        List<Example> source = pick(articles);
+        List<String> sentences = source.stream()
+                .filter(SyntheticDamage::isProse)
+                .flatMap(row -> Sentences.of(row.text()).stream())
+                .filter(sentence -> Sentences.isProse(sentence, 4))
+                .toList();
+        parts.clear();
+        unused.clear();
+        unused.addAll(sentences);
+        List<String> title =
+                List.of(headlines.getOrDefault(source.get(0).article().id(), "").split("\\h+", -1));
+        if (title.size() >= 3 && random.nextInt(5) > 0) {
+            int words = random.nextBoolean() ? title.size() : Math.min(title.size(), 3 + random.nextInt(4));
+            parts.add(focus(own(String.join(" ", title.subList(0, words)))));
+        }
+        for (int left = random.nextBoolean() ? 1 : 2 + random.nextInt(2); left > 0 && !unused.isEmpty(); left--) {
+            parts.add(focus(own(shortSentence(random.nextBoolean() ? 18 : 99, unused.get(0)))));
+        }
+        if (parts.isEmpty() || random.nextInt(4) == 0) {
+            parts.add(focus(spam(pick(siteLines))));
         }
         return SyntheticParagraph.rows(id, parts, source.get(0).site());
     }
@@ -115,7 +152,7 @@ final class SyntheticDamage {
                 left -= isProse(row) ? 1 : 0;
             } else if (isProse(row)) {
                 Sentences.of(row.text()).stream()
-                        .filter(sentence -> Sentences.isProse(sentence, 5))
+                        .filter(sentence -> Sentences.isProse(sentence, 4))
                         .forEach(unused::add);
             }
         }
@@ -138,12 +175,23 @@ final class SyntheticDamage {
             String text = random.nextBoolean() && Sentences.isProse(first, 8)
                     ? first
                     : parts.get(p).text();
+            text = random.nextInt(3) == 0 ? shortSentence(9, text) : text;
             String gap = random.nextInt(8) == 0 ? "" : " ";
             parts.set(p, focus(own(random.nextInt(3) == 0 ? attachment() + " " + text : text + gap + attachment())));
         }
         if (random.nextInt(3) == 0) {
             parts.add(focus(spam(attachment() + " " + attachment())));
         }
+    }
+
+    /** Takes an unused sentence of at most this many words, if there is one. */
+    private String shortSentence(int words, String otherwise) {
+        for (int i = 0; i < unused.size(); i++) {
+            if (Sentences.words(unused.get(i)) <= words) {
+                return unused.remove(i);
+            }
+        }
+        return otherwise;
     }
 
     private String attachment() {
@@ -172,7 +220,7 @@ final class SyntheticDamage {
                                 : c == 0 ? draw("countries") : Phrases.fill(kinds.get(c), random));
             }
             switch (style) {
-                case 0, 1 -> cells.forEach(cell -> table.add(own(cell)));
+                case 0, 1 -> cells.forEach(cell -> table.add(random.nextInt(6) == 0 ? focus(own(cell)) : own(cell)));
                 case 2 -> table.add(own(String.join(border, cells)));
                 case 3 -> table.add(own(String.join(" ", cells)));
                 default -> {
@@ -185,7 +233,7 @@ final class SyntheticDamage {
         }
         parts.addAll(
                 2 + random.nextInt(parts.size() - 1),
-                table.stream().map(SyntheticDamage::focus).toList());
+                style < 2 ? table : table.stream().map(SyntheticDamage::focus).toList());
     }
 
     /** Sets the text in a narrow column, with page numbers and a running header. */
@@ -230,12 +278,14 @@ final class SyntheticDamage {
     }
 
     private void addTimestamps() {
-        String mark = pick(Phrases.list("update-marks"));
+        String mark = random.nextBoolean() ? Phrases.list("update-marks").get(0) : pick(Phrases.list("update-marks"));
         for (int p = random.nextBoolean() ? 1 : parts.size() - 1; p < parts.size(); p++) {
             if (isOwnProse(p)) {
                 String first = Sentences.of(parts.get(p).text()).get(0);
                 String text = Sentences.isProse(first, 6) ? first : parts.get(p).text();
-                parts.set(p, own(Phrases.fill(mark, random) + " " + text));
+                text = random.nextBoolean() ? shortSentence(14, text) : text;
+                SyntheticParagraph update = own(Phrases.fill(mark, random) + " " + text);
+                parts.set(p, Sentences.words(text) <= 14 ? focus(update) : update);
             }
         }
     }

@@ -167,7 +167,7 @@ final class TextScoreTraining {
         return lines;
     }
 
-    static Example line(String text, String label, String site) {
+    private static Example line(String text, String label, String site) {
         return new Example(Article.of(text, List.of(text)), 0, label, "", Sure.YES, site, 0);
     }
 

@@ -27,7 +27,6 @@ final class WebPages {
     /** The kind of a line in a footer, an author box, an appeal or a legal notice. */
     static final String NOTICE = "notice";
 
-    private static final String PREFIX = "web:";
     private static final Pattern NOT_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
     private static final Pattern PARAGRAPH_TAGS = Pattern.compile("p|h[1-3]");
     private static final int GRAM = 4;
@@ -56,19 +55,15 @@ final class WebPages {
 
     private WebPages() {}
 
-    /** Whether a row comes from this class. Such labels are too noisy for the first-stage model and for reported metrics. */
-    static boolean contains(Example row) {
-        return row.article().id().startsWith(PREFIX);
-    }
-
     /**
      * Renders a page twice: whole, and as the paragraphs and headings that a simple extractor returns.
      *
-     * @param page a record with {@code id}, {@code site}, {@code html} and {@code body}, and optionally {@code title},
+     * @param page a record with {@code id}, {@code html} and {@code body}, and optionally {@code title},
      *     {@code extras} and {@code optional}
+     * @param site the page's registered domain
      * @return the rows of both articles, or none if the ground truth does not match the page
      */
-    static List<Example> rows(JsonNode page) {
+    static List<Example> rows(JsonNode page, String site) {
         String id = page.path("id").asText();
         Style style = STYLES.get(Math.floorMod(Tokenizer.hash(id), STYLES.size()));
         List<Block> blocks = PageBlocks.of(page.path("html").asText(), style);
@@ -130,9 +125,8 @@ final class WebPages {
         if (matched < COVERAGE * body.size) {
             return List.of();
         }
-        String site = NewsDataReader.domain(page.path("site").asText());
-        List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(PREFIX + id, whole, site));
-        rows.addAll(SyntheticParagraph.rows(PREFIX + id + ":extract", extract, site));
+        List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsData.WEB_PAGE + id, whole, site));
+        rows.addAll(SyntheticParagraph.rows(NewsData.WEB_PAGE + id + ":extract", extract, site));
         return rows;
     }
 

@@ -29,11 +29,12 @@ class WebPagesTest {
     private static List<Example> rows(String body) {
         String html = "<p><a href=/>Home</a><h1>Border opens after eleven days</h1><p>" + FIRST + "<p>A caption<p>"
                 + LAST + "<p><a href=/s>Share</a><div id=comments><p>Good news at last</div><footer>About us</footer>";
-        return WebPages.rows(new ObjectMapper()
-                .createObjectNode()
-                .put("id", "a")
-                .put("site", "www.example.org")
-                .put("html", html)
-                .put("body", body));
+        return WebPages.rows(
+                new ObjectMapper()
+                        .createObjectNode()
+                        .put("id", "a")
+                        .put("html", html)
+                        .put("body", body),
+                "example.org");
     }
 }

@@ -147,17 +147,16 @@ final class LineGroups {
                 continues[k] = true;
             } else if (hasCase && !endsSentence(lines[a], lines[b])) {
                 boolean inSentence = continues[k + 1] || endsSentence(lines[b], "");
-                boolean beforeLink = width == 0
-                        && wrapped.isEmpty()
-                        && isOneBlock(a, b)
-                        && continues[k + 1]
+                boolean linksPossible = width == 0 && wrapped.isEmpty() && isOneBlock(a, b);
+                boolean beforeLink = continues[k + 1]
                         && lines[b].length() <= LONGEST_LINK
-                        && resumes(lines[text[k + 2]]);
+                        && resumes(lines[text[k + 2]])
+                        && lines[a].indexOf(' ') != lines[a].lastIndexOf(' ');
                 boolean afterLink = k > 0 && startsLowerCase(lines[a]) && endsOpen(lines[text[k - 1]]);
-                continues[k] = isFull(lines[a], lines[b], width)
+                continues[k] = (isFull(lines[a], lines[b], width) && (a + 1 < b || isOneBlock(a, b)))
                         || ((inSentence || width > 0) && resumes(lines[b]))
-                        || (inSentence && (afterLink || (endsOpen(lines[a]) && lines[b].length() <= LONGEST_LINK)))
-                        || (beforeLink && lines[a].indexOf(' ') != lines[a].lastIndexOf(' '));
+                        || (inSentence && endsOpen(lines[a]) && lines[b].length() <= LONGEST_LINK)
+                        || (linksPossible && (beforeLink || (inSentence && afterLink)));
             }
         }
         for (int k = 0; k + 1 < text.length; k++) {
