@@ -69,7 +69,7 @@ final class BlockScores {
 
     /** Returns the final score of a block. */
     double score(int block, boolean bodyOnly) {
-        if (isLeftOut(block, bodyOnly)) {
+        if (isLeftOut(block, bodyOnly) || parts[block].isSpam()) {
             return Math.max(learned[block], RULE);
         }
         return parts[block].isStory() ? Math.min(learned[block], -RULE) : rescued[block] ? DOUBT : learned[block];
@@ -100,7 +100,9 @@ final class BlockScores {
         if (adjustment != 0) {
             String rule = isLeftOut(block, bodyOnly)
                     ? "body-only"
-                    : parts[block].isStory() ? parts[block].name().toLowerCase(Locale.ROOT) : "only-prose";
+                    : parts[block].isStory() || parts[block].isSpam()
+                            ? parts[block].name().toLowerCase(Locale.ROOT)
+                            : "only-prose";
             reasons.add(new Reason("part:" + rule, 1, adjustment));
         }
         return reasons;

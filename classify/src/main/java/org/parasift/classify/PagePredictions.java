@@ -22,6 +22,9 @@ final class PagePredictions {
     /** Longer texts are not checked for being an error page, which saves running the text model. */
     private static final int LONGEST_ERROR = 1000;
 
+    /** A block is kept for review if the markup model is this sure of it and the text model, which drops it, is not. */
+    private static final double SURE = 0.9;
+
     private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
     private final TextModel text;
@@ -119,7 +122,14 @@ final class PagePredictions {
                     paragraph, all.label(), all.probability(), all.decision(), all.probabilities(), all.basis());
         }
         if (isByText(block)) {
-            return byText.get(block);
+            Verdict own = byText.get(block);
+            boolean disputed = own.decision() == Decision.DROP
+                    && own.basis() == Basis.PARAGRAPH
+                    && own.probability() < SURE
+                    && Link.logistic(-scores.score(block, false)) >= SURE;
+            return disputed
+                    ? new Verdict(paragraph, own.label(), own.probability(), Decision.REVIEW, own.probabilities())
+                    : own;
         }
         double own = scores.score(block, bodyOnly);
         double spam = Link.logistic(Math.max(own, topic.score()));
@@ -145,7 +155,8 @@ final class PagePredictions {
                     verdict(paragraph), errorPage.label(), errorPage.output(), errorPage.score(), errorPage.reasons());
         }
         if (isByText(block)) {
-            return text.explain(article, paragraph);
+            Explanation why = text.explain(article, paragraph);
+            return new Explanation(verdict(paragraph), why.label(), why.output(), why.score(), why.reasons());
         }
         double own = scores.score(block, bodyOnly);
         return topic.score() > own

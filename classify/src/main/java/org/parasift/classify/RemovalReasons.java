@@ -57,7 +57,7 @@ final class RemovalReasons {
             return "";
         }
         return switch (reason.feature()) {
-            case "class:comment", "phrase:comment" -> "reader comments";
+            case "part:comment", "class:comment", "phrase:comment" -> "reader comments";
             case "tag:nav", "class:menu", "class:tags", "class:contents" -> "navigation";
             case "tag:footer", "class:footer" -> "page footer";
             case "tag:aside", "class:sidebar" -> "sidebar";
@@ -69,7 +69,7 @@ final class RemovalReasons {
                 "subscription or sharing prompt";
             case "class:promo", "phrase:advert" -> "advertisement";
             case "class:dialog", "phrase:legal" -> "legal or cookie notice";
-            case "copy:distance" -> "repeats earlier text";
+            case "part:repeat", "copy:distance" -> "repeats earlier text";
             case "link:text" -> reason.value() > 0.5 ? "mostly links" : "";
             default -> "";
         };

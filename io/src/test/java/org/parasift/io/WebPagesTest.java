@@ -168,15 +168,41 @@ class WebPagesTest {
                 .doesNotContain("Loading", COMMENT);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<p>%s</p><p>%s</p><button>More</button><div hidden><p>%s</p><p>%s</p></div>",
+                "<p>%s</p><p>%s</p><p>%s</p><div style='display:none'><p>%s</p></div>",
+                "<div><p>%s</p><p>%s</p></div><div hidden><p>%s</p><p>%s</p></div>",
+                "<p>%s</p><p hidden>%s</p><div></div><p hidden>%s</p><p hidden>%s</p>",
+                "<p hidden>%s</p><p hidden>%s</p><p hidden>%s</p><p hidden>%s</p>"
+            })
+    void readsTheHiddenRestOfAStoryButNotAHiddenNotice(String layout) {
+        String notice = "<div><div hidden><p>" + COMMENT.replace("lorry", "train") + "</p></div></div>";
+        String html = page(HEADLINE, body(layout.formatted(ENGLISH.toArray())) + notice);
+        assertThat(ArticleIO.fromHtml(html).article().text()).contains(ENGLISH).doesNotContain("first train");
+    }
+
     @Test
-    void readsTheHiddenRestOfAStoryButNotAHiddenNotice() {
-        String notice = "<div hidden><p>" + COMMENT.replace("lorry", "train") + "</p></div>";
-        String rest = "<button>More</button><div hidden>" + paragraphs(ENGLISH.subList(2, 4)) + "</div>";
-        assertThat(ArticleIO.fromHtml(page(HEADLINE, paragraphs(ENGLISH.subList(0, 2)) + rest + notice))
+    void readsAHiddenStoryOfShortJapaneseParagraphs() {
+        List<String> cut = JAPANESE.stream().map(text -> text.substring(0, 30)).toList();
+        assertThat(ArticleIO.fromHtml("<h1>市民プール</h1><div hidden>" + paragraphs(cut))
                         .article()
                         .text())
-                .contains(ENGLISH)
-                .doesNotContain("first train");
+                .contains(cut);
+    }
+
+    @Test
+    void dropsASecondCopyOfTheStoryAndCommentsThatOutweighIt() {
+        assertThat(kept(CLEANER, page(HEADLINE, body(paragraphs(ENGLISH) + paragraphs(ENGLISH)))))
+                .containsOnlyOnceElementsOf(ENGLISH);
+        StringBuilder comments = new StringBuilder();
+        for (int i = 0; i < 12; i++) {
+            comments.append("<div class=comment-text><p>" + ENGLISH.get(i % 4) + " Opinion " + i + ".</p></div>");
+        }
+        assertThat(kept(CLEANER, page(HEADLINE, body(paragraphs(ENGLISH)) + comments)))
+                .containsAll(ENGLISH)
+                .noneMatch(line -> line.contains("Opinion"));
     }
 
     @Test

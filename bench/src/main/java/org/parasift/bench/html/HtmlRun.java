@@ -120,7 +120,10 @@ public final class HtmlRun {
                         + " Intervals are 95%, clustered by site. Features and settings were developed on all folds but"
                         + " the first. The text model behind --text-only was trained on some of these sites.",
                 page -> true);
-        Table untouched = table("Sites not used in development", "The first fold only.", page -> page.fold(FOLDS) == 0);
+        Table untouched = table(
+                "First fold",
+                "These sites were not used to develop the model's features or settings. The rules for hidden paragraphs, repeats and comments were written after inspecting their errors.",
+                page -> page.fold(FOLDS) == 0);
         String finding = String.format(
                 Locale.ROOT,
                 "On held-out sites, Parasift scores an F1 of %.3f and trafilatura %.3f, across all languages.",

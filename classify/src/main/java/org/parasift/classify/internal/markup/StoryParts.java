@@ -18,16 +18,25 @@ public final class StoryParts {
         /** A caption of something other than the story, or a bare credit. */
         OTHER_CAPTION,
         /** A cell of a data table within the story. */
-        TABLE;
+        TABLE,
+        /** An exact copy of an earlier paragraph of the story. */
+        REPEAT,
+        /** One of several reader comments after the story. */
+        COMMENT;
+
+        /** Returns whether the block is dropped whatever its score. */
+        public boolean isSpam() {
+            return this == REPEAT || this == COMMENT;
+        }
 
         /** Returns whether the block is kept whatever its score. */
         public boolean isStory() {
-            return this != NONE && this != OTHER_CAPTION;
+            return this != NONE && this != OTHER_CAPTION && !isSpam();
         }
 
         /** Returns whether the block can be in the body. */
         public boolean isBody() {
-            return this == NONE || this == TABLE;
+            return this == NONE || this == TABLE || isSpam();
         }
     }
 
@@ -57,6 +66,8 @@ public final class StoryParts {
 
     private static final int SHORTEST_CAPTION = 25;
     private static final int SHORTEST_STANDFIRST = 40;
+    private static final int SHORTEST_STORY = 250;
+    private static final int COMMENT = BlockLayout.mark("class:comment");
     private static final int LONGEST = 600;
 
     private StoryParts() {}
@@ -117,7 +128,36 @@ public final class StoryParts {
                 parts[standfirst] = Part.STANDFIRST;
             }
         }
+        markSpam(page, story, parts);
         return parts;
+    }
+
+    /** Marks repeats and comments that the model takes for the story, as it does when they outweigh a short one. */
+    private static void markSpam(BlockFeatures page, boolean[] story, Part[] parts) {
+        double before = 0;
+        int comments = 0;
+        int previous = 0;
+        boolean[] comment = new boolean[parts.length];
+        for (int i = 0; i < parts.length; i++) {
+            if (!story[i] || parts[i] != Part.NONE) {
+                continue;
+            }
+            int original = page.text.original[i];
+            int box = page.layout.nearest(i, COMMENT);
+            if (original < i && story[original] && parts[original].isBody() && page.size(i) > BlockFeatures.PROSE) {
+                parts[i] = Part.REPEAT;
+            } else if (box == 0 || page.layout.from[box] <= page.headline) {
+                before += page.prose.at(i);
+            } else if (before >= SHORTEST_STORY && box != page.layout.element[i]) {
+                comment[i] = true;
+                comments += box == previous ? 0 : 1;
+                previous = box;
+            }
+        }
+        // A single container of that name may hold an opinion piece.
+        for (int i = 0; i < parts.length && comments > 1; i++) {
+            parts[i] = comment[i] ? Part.COMMENT : parts[i];
+        }
     }
 
     private static int standfirst(BlockFeatures page, Part[] parts, boolean[] story, Sums body) {

@@ -227,7 +227,7 @@ public final class HtmlText {
             int length = TextLines.trimmedLength(words);
             text.add(length == 0 && !words.isEmpty() ? " " : words);
             structure.text(length);
-            visibility.saw(length);
+            visibility.saw(words);
         }
 
         private void endBlock() {

@@ -15,7 +15,7 @@ import org.jsoup.select.NodeFilter;
 
 /**
  * Decides which elements a reader sees. Scripts are not run, so a hidden element counts as visible if it evidently holds
- * the story: it has more prose than the visible page, is marked as the main content, or continues a visible paragraph.
+ * the story: it has more prose than the visible page, is marked as the main content, or is next to a visible paragraph.
  */
 final class Visibility {
     private static final Set<String> NEVER_SHOWN = TextLines.names(
@@ -48,37 +48,65 @@ final class Visibility {
     }
 
     /** Records a run of visible text. */
-    void saw(int length) {
-        visibleProse += length >= RUN ? length : 0;
+    void saw(String words) {
+        visibleProse += prose(words);
+    }
+
+    /** Returns the length of a run if it is long enough for prose. An East Asian character counts three times. */
+    private static int prose(String words) {
+        int length = TextLines.trimmedLength(words);
+        if (3 * length >= RUN && words.charAt(words.length() / 2) >= '\u2E80') {
+            length *= 3;
+        }
+        return length >= RUN ? length : 0;
     }
 
     /** Reveals the skipped elements that hold the story, and returns whether there are any. */
     boolean reveal() {
+        IdentityHashMap<Node, List<Prose>> siblings = new IdentityHashMap<>();
         for (Element element : hidden) {
-            Prose prose = new Prose();
+            Prose prose = new Prose(element);
             element.filter(prose);
-            boolean story = element.nameIs("noscript")
-                    ? prose.total >= Math.max(LEAST_NOSCRIPT_PROSE, 2 * visibleProse)
-                    : prose.total >= LEAST_PROSE
-                            && (prose.total > visibleProse
-                                    || (prose.main && 4 * prose.total > visibleProse)
-                                    || (prose.paragraphs > 1 && followsParagraph(element)));
-            if (story) {
-                revealed.add(element);
-                prose.nested.stream()
-                        .filter(inner -> 2 * inner.prose > prose.total)
-                        .forEach(inner -> revealed.add(inner.element));
+            if (element.nameIs("noscript")) {
+                revealIf(prose.total >= Math.max(LEAST_NOSCRIPT_PROSE, 2 * visibleProse), prose);
+            } else {
+                revealIf(prose.total >= LEAST_PROSE && prose.total * (prose.main ? 4 : 1) > visibleProse, prose);
+                if (prose.paragraphs) {
+                    siblings.computeIfAbsent(element.parentNode(), parent -> new ArrayList<>())
+                            .add(prose);
+                }
             }
         }
+        // Paywalls and "read more" buttons hide the paragraphs of a story one by one, or all but the first few.
+        siblings.forEach((parent, group) -> {
+            long total = group.stream().mapToLong(prose -> prose.total).sum();
+            boolean story = total >= LEAST_PROSE && (total > visibleProse || showsParagraph(parent, 2));
+            group.forEach(prose -> revealIf(story, prose));
+        });
         return !revealed.isEmpty();
     }
 
-    /** Allows for a "read more" button between the paragraph and the hidden rest. */
-    private static boolean followsParagraph(Element element) {
-        Element before = element.previousElementSibling();
-        for (int step = 0; step < 2 && before != null; step++, before = before.previousElementSibling()) {
-            if (before.nameIs("p") && before.ownText().length() >= 2 * RUN && !isHidden(before, before.attr("style"))) {
-                return true;
+    private void revealIf(boolean story, Prose prose) {
+        if (story) {
+            revealed.add(prose.root);
+            long inner = prose.nested.stream().mapToLong(Inner::prose).sum();
+            prose.nested.stream()
+                    .filter(nested -> 2 * inner > prose.total && nested.prose > 0)
+                    .forEach(nested -> revealed.add(nested.element));
+        }
+    }
+
+    /** Returns whether a visible paragraph of prose is at most so many levels below a node. */
+    private static boolean showsParagraph(Node parent, int levels) {
+        for (Node child : parent.childNodes()) {
+            if (child instanceof Element element
+                    && !isNeverShown(element)
+                    && !isHidden(element, element.attr("style"))) {
+                if (element.nameIs("p")
+                        ? prose(element.ownText()) >= 2 * RUN
+                        : levels > 1 && showsParagraph(element, levels - 1)) {
+                    return true;
+                }
             }
         }
         return false;
@@ -112,16 +140,19 @@ final class Visibility {
     private static final class Prose implements NodeFilter {
         final List<Inner> nested = new ArrayList<>();
         private final Deque<Inner> open = new ArrayDeque<>();
+        final Element root;
         long total;
-        int paragraphs;
+        boolean paragraphs;
         boolean main;
-        private long beforeParagraph;
+
+        Prose(Element root) {
+            this.root = root;
+        }
 
         @Override
         public FilterResult head(Node node, int depth) {
             if (node instanceof TextNode text) {
-                int length = TextLines.trimmedLength(text.getWholeText());
-                total += length >= RUN ? length : 0;
+                total += prose(text.getWholeText());
             } else if (node instanceof Element element) {
                 if (isNeverShown(element) || element.nameIs("a")) {
                     return FilterResult.SKIP_ENTIRELY;
@@ -130,8 +161,8 @@ final class Visibility {
                         || element.nameIs("main")
                         || (depth == 0 && element.nameIs("article"))
                         || element.attr("itemprop").equals("articleBody");
-                beforeParagraph = element.nameIs("p") ? total : beforeParagraph;
-                if (isHidden(element, element.attr("style"))) {
+                paragraphs |= element.nameIs("p");
+                if (depth > 0 && !element.nameIs("noscript") && isHidden(element, element.attr("style"))) {
                     open.push(new Inner(element, total));
                 }
             }
@@ -140,7 +171,6 @@ final class Visibility {
 
         @Override
         public FilterResult tail(Node node, int depth) {
-            paragraphs += node.nameIs("p") && total - beforeParagraph >= 2 * RUN ? 1 : 0;
             if (!open.isEmpty() && open.getFirst().element.equals(node)) {
                 Inner inner = open.pop();
                 nested.add(new Inner(inner.element, total - inner.prose));
