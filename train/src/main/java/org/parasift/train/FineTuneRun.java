@@ -42,6 +42,7 @@ public final class FineTuneRun {
     private final FineTuner tuner;
     private final List<String> known;
     private final boolean allKnown;
+    private final Model tuned;
 
     /**
      * Describes the model to fine-tune.
@@ -71,6 +72,7 @@ public final class FineTuneRun {
         this.base = base;
         this.tuner = new FineTuner(base.model(), settings.seed());
         this.known = Evaluation.leaked(ParagraphClassifier.of(base.model()), corpus);
+        this.tuned = tuner.fit(corpus);
         Set<String> ids = Set.copyOf(known);
         this.allKnown = corpus.counted().stream()
                 .allMatch(row -> ids.contains(row.article().id()));
@@ -102,6 +104,7 @@ public final class FineTuneRun {
             throw new IllegalArgumentException("fine-tuning requires articles labelled " + LABELS);
         }
         TrainRun.refuseFolder(settings.output());
+        progress.step("fine-tuning", 0, 4);
         return new FineTuneRun(corpus, settings, base).run(progress);
     }
 
@@ -118,7 +121,7 @@ public final class FineTuneRun {
                         TrainRun.crossValidate(corpus, settings, sites), allKnown ? List.of() : crossValidate(sites)));
         Optional<String> forScratch = reasonForScratch(heldOut, bySite);
 
-        progress.step("fitting on all rows", 3, 4);
+        progress.step("writing", 3, 4);
         TrainRun.Trained chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
         (forScratch.isPresent() ? scratchFolds : tunedFolds)
                 .forEach(fold ->
@@ -158,7 +161,7 @@ public final class FineTuneRun {
 
     private List<HeldOut> crossValidate(Split split) {
         return OutOfFold.inPairs(split.folds(), fold -> {
-            Model model = tuner.fit(split.train(fold));
+            Model model = tuner.fit(split.train(fold)).with(tuned.policy());
             return new HeldOut(Optional.of(model), decided(model, split.test(fold)));
         });
     }
@@ -223,9 +226,7 @@ public final class FineTuneRun {
         return decisions(scored.scratch(), DecisionPolicy.STANDARD)
                         .map(Decisions::f1)
                         .orElse(0.0)
-                - decisions(scored.tuned(), base.model().policy())
-                        .map(Decisions::f1)
-                        .orElse(0.0);
+                - decisions(scored.tuned(), tuned.policy()).map(Decisions::f1).orElse(0.0);
     }
 
     private static Optional<Decisions> decisions(List<Prediction> rows, DecisionPolicy policy) {
@@ -235,7 +236,7 @@ public final class FineTuneRun {
     private TrainRun.Trained fineTuned(TrainRun.Trained scratch, List<HeldOut> folds) {
         List<Prediction> predictions =
                 folds.stream().flatMap(fold -> scorable(fold).stream()).toList();
-        Model model = tuner.fit(corpus);
+        Model model = tuned;
         Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, model.policy());
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         TrainingManifest.of(corpus, scratch.split(), evaluation, model.recipe(), settings.trainer(), settings.seed())
@@ -259,7 +260,7 @@ public final class FineTuneRun {
 
     private List<ModelSelection.Candidate> candidates(
             Scored heldOut, Optional<Scored> bySite, Model chosen, boolean fineTuned) {
-        DecisionPolicy policy = base.model().policy();
+        DecisionPolicy policy = tuned.policy();
         List<ModelSelection.Candidate> candidates = new ArrayList<>();
         candidates.add(new ModelSelection.Candidate(
                 ModelSelection.FINE_TUNED,
@@ -277,7 +278,7 @@ public final class FineTuneRun {
         }
         List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
         unchanged.forEach((name, model) -> {
-            Optional<Decisions> counts = decisions(decided(model, rows), policy);
+            Optional<Decisions> counts = decisions(decided(model, rows), model.policy());
             candidates.add(new ModelSelection.Candidate(name, false, counts, bySite.flatMap(any -> counts)));
         });
         return candidates;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
@@ -136,7 +137,13 @@ class FineTuneRunTest {
 
     @Test
     void denseFeaturesAreLearnedFromManyArticles() {
-        Model model = new FineTuner(base(), 1).fit(corpus(labelled(POLITICS, 0, 300, true)));
+        Model strict = base().with(new DecisionPolicy("spam", 0.2, 0.75));
+        Model model = new FineTuner(strict, 1).fit(corpus(labelled(POLITICS, 0, 300, true)));
+        assertThat(model.policy().drop()).isEqualTo(0.5);
+        assertThat(new FineTuner(strict, 1)
+                        .fit(corpus(labelled(POLITICS, 0, 9, true)))
+                        .policy())
+                .isEqualTo(strict.policy());
         assertThat(model.names().values()).anyMatch(name -> name.startsWith("shape:"));
         assertThat(decisions(model, POLITICS))
                 .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP, Decision.DROP);

@@ -125,7 +125,7 @@ public final class SiteAdapter {
 
     private List<Prediction> predictions(ParagraphClassifier classifier, List<Example> rows) {
         return Evaluation.predictions(classifier, model.labels(), rows).stream()
-                .map(row -> row.decided(model.labels(), model.policy()))
+                .map(row -> row.decided(model.labels(), classifier.model().policy()))
                 .toList();
     }
 

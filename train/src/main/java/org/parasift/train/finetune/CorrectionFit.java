@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import org.parasift.classify.Calibration;
+import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FineTuning;
 
 /**
@@ -39,8 +40,7 @@ final class CorrectionFit {
      */
     static Result of(List<TrainingRow> rows, int newArticles, Calibration calibration) {
         Calibration.Platt platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
-        double release =
-                Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
+        double release = release(newArticles);
         double flag = FLAG_VALUE * release;
         LogisticRegression regression = new LogisticRegression();
         addPrior(regression, (int) Math.min(MOST_PRIOR_ROUNDS, Math.ceil(1 / (release * release))));
@@ -60,6 +60,19 @@ final class CorrectionFit {
                 .map(weight -> weight / platt.slope())
                 .toArray();
         return new Result(FineTuning.of(scale, bias, weights.keys(), values, flag > 0), fit.provenance());
+    }
+
+    private static double release(int newArticles) {
+        return Math.max(0, Math.min(1, (double) (newArticles - FEW_ARTICLES) / (MANY_ARTICLES - FEW_ARTICLES)));
+    }
+
+    /**
+     * Moves the drop threshold towards 0.5 as the probabilities become calibrated on the new data. The base model's threshold
+     * was selected for a recall on its own data, which does not carry over, and costs up to 0.03 F1.
+     */
+    static DecisionPolicy policy(DecisionPolicy base, int newArticles) {
+        double drop = base.drop() - Math.sqrt(release(newArticles)) * Math.max(0, base.drop() - 0.5);
+        return new DecisionPolicy(base.dropLabel(), Math.min(base.review(), drop), drop);
     }
 
     private static void addPrior(LogisticRegression regression, int rounds) {

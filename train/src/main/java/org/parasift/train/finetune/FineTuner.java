@@ -31,7 +31,7 @@ import org.parasift.train.fit.Fitter;
 import org.parasift.train.io.Site;
 
 /**
- * Fine-tunes a news model on labelled articles. The trees, calibration and thresholds stay as they are. A logistic regression
+ * Fine-tunes a news model on labelled articles. The trees and calibration stay as they are. A logistic regression
  * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article with only
  * spam paragraphs is off-topic.
  *
@@ -170,6 +170,10 @@ public final class FineTuner {
             int newArticles = teaching.size() - known.copies(teaching).size();
             CorrectionFit.Result fitted = CorrectionFit.of(paragraphs, newArticles, base.calibration());
             model = model.fineTuned(fitted.tuning());
+            // Thresholds that the user selected with the tune command stay as they are.
+            if (base.manifest().keySet().stream().noneMatch(key -> key.endsWith("policy.goal"))) {
+                model = model.with(CorrectionFit.policy(base.policy(), newArticles));
+            }
             manifest.putAll(fitted.provenance());
             manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
         }
