@@ -25,7 +25,10 @@ final class ModelSections {
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        return model.topicFilter().isPresent() || model.fineTuning().isPresent()
+        boolean layout = model.secondTrees()
+                .filter(trees -> trees.columns().containsAll(LayoutColumns.NAMES))
+                .isPresent();
+        return layout || model.topicFilter().isPresent() || model.fineTuning().isPresent()
                 ? 3
                 : model.secondTrees().isPresent() ? 2 : 1;
     }

@@ -39,6 +39,7 @@ public final class WebPage {
     }
 
     @Override
+    @SuppressWarnings("exports") // callers do not need the nullness annotation
     public boolean equals(@Nullable Object other) {
         return other instanceof WebPage page
                 && article.equals(page.article)
