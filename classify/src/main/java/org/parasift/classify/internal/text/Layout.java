@@ -6,6 +6,8 @@ import java.util.Map;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.Tokenizer;
 
 /** An article as a model with layout features reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
 public final class Layout {
@@ -16,7 +18,8 @@ public final class Layout {
     private final boolean[] isTable;
 
     /** Analyzes an article whose paragraphs are its lines. */
-    public Layout(Article lines) {
+    public Layout(Article source) {
+        Article lines = normalized(source);
         Article plain = MarkdownText.plain(lines);
         LineGroups groups = new LineGroups(plain);
         paragraphOf = new int[groups.first.length];
@@ -32,6 +35,26 @@ public final class Layout {
         Article marked = count == paragraphOf.length ? lines : join(lines, groups);
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
         forms = LineForms.of(marked, article);
+    }
+
+    /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */
+    private static Article normalized(Article lines) {
+        char[] chars = lines.text().toCharArray();
+        if (Tokenizer.normalize(chars, 0, chars.length) == chars.length) {
+            return lines;
+        }
+        StringBuilder text = new StringBuilder();
+        List<Paragraph> paragraphs = new ArrayList<>();
+        int copied = 0;
+        for (Paragraph line : lines.paragraphs()) {
+            chars = lines.text(line).toCharArray();
+            String normal = ParagraphSplitter.trim(new String(chars, 0, Tokenizer.normalize(chars, 0, chars.length)));
+            int start = text.append(lines.text(), copied, line.start()).length();
+            text.append(normal.isEmpty() ? lines.text(line) : normal);
+            paragraphs.add(new Paragraph(line.index(), line.block(), start, text.length()));
+            copied = line.end();
+        }
+        return new Article(lines.id(), text.toString(), paragraphs);
     }
 
     private Article join(Article lines, LineGroups groups) {
