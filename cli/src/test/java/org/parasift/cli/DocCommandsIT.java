@@ -92,7 +92,7 @@ class DocCommandsIT {
                 "PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Dparasift.seeds=seeds"); // as if this were the project
         environment.put("JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Dos.arch=" + System.getProperty("os.arch"));
         Process process = builder.start();
-        if (command.text().startsWith("parasift label ")) {
+        if (command.text().matches("(\\./)?parasift label .*")) {
             endWhenItWaits(process, err);
             return;
         }

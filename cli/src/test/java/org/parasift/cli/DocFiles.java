@@ -56,6 +56,8 @@ final class DocFiles {
         for (String name : List.of("articles", "test", "fresh", "labelled", "anna", "ben")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, true, 12));
         }
+        Path labelled = here.resolve("labelled.csv"); // label refuses a file with other columns
+        Files.writeString(labelled, Files.readString(labelled).replaceAll("(?m)^((?:[^,]*,){3})(?:[^,]*,){3}", "$1"));
         Files.copy(here.resolve("anna.csv"), here.resolve("ben.csv"), StandardCopyOption.REPLACE_EXISTING);
         for (String name : List.of("topics", "texts", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));

@@ -45,11 +45,15 @@ final class AuxiliaryScores {
                 .toList();
         List<Example> story = sample(all, row -> !NewsData.isSpam(row), STORY_SAMPLE);
         List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
+        List<Example> pageSpam = sample(all, row -> NewsData.isSpam(row) && NewsData.isWebPage(row), 1);
+        if (pageSpam.isEmpty()) { // the web pages are optional
+            pageSpam = sample(all, NewsData::isSpam, 1);
+        }
         AuxiliaryScores scores = new AuxiliaryScores(words, seed);
         return List.of(
                 scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsData.isWebPage(row), 1), false, 1)
                         .add(sample(story, row -> !NewsData.isWebPage(row), 2), false, 1)
-                        .add(sample(all, row -> NewsData.isSpam(row) && NewsData.isWebPage(row), 1), true, 1)
+                        .add(pageSpam, true, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
                         .fit(NAMES.get(0)),
                 scores.add(story, false, 1)
