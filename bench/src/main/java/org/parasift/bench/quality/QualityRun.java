@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.Model;
@@ -42,6 +43,23 @@ import org.parasift.train.news.NewsFolds;
  */
 public record QualityRun(
         Path folder, LabelFiles labels, Path seeds, int folds, int threads, long seed, Optional<Path> kept) {
+    /**
+     * Trains and scores the models. The speed and commit are no longer part of the report.
+     *
+     * @deprecated Use {@link #run(RecipeVariants, boolean, Consumer)}.
+     */
+    @Deprecated(since = "0.2.0")
+    @SuppressWarnings("InlineMeSuggester") // the annotation would be a new dependency
+    public ScoreReport run(
+            Optional<Measurement> speed,
+            RecipeVariants recipe,
+            boolean ablation,
+            String commit,
+            Consumer<String> progress)
+            throws IOException {
+        return run(recipe, ablation, progress);
+    }
+
     /**
      * Trains and scores the models.
      *

@@ -73,6 +73,11 @@ public final class RecipeVariants {
                 trees.lambda());
     }
 
+    /** Returns a function that trains a model with these settings. */
+    public Function<NewsData, Model> usual() {
+        return by(settings);
+    }
+
     NewsSettings settings() {
         return settings;
     }
