@@ -19,6 +19,7 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -135,7 +136,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
             // A Path would collapse the slashes of hdfs://host, so use the option as it was typed.
             List<String> typed =
                     Objects.requireNonNull(spec).findOption("--model").stringValues();
-            MarkupOptions.Choice pages = markup.read(model);
+            MarkupChoice pages = markup.read(model);
             Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
             articles.readFor(read);
             if (siteMemory) {
@@ -160,7 +161,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         return conf.setIfMissing("spark.app.name", "parasift");
     }
 
-    private int run(SparkSession spark, Model read, MarkupOptions.Choice pages) throws IOException {
+    private int run(SparkSession spark, Model read, MarkupChoice pages) throws IOException {
         Configuration configuration = spark.sparkContext().hadoopConfiguration();
         String out = names.get(names.size() - 1);
         CorpusOutput output = CorpusOutput.open(out, configuration, resume);

@@ -18,7 +18,7 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
+import org.parasift.io.internal.markup.MarkupChoice;
 
 /**
  * A pipeline stage that classifies the texts or HTML pages of a column. It adds a struct column with the result fields that
@@ -123,9 +123,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
 
     @Override
     public Dataset<Row> transform(Dataset<?> texts) {
-        MarkupOptions.Choice pages = getOrDefault(model).isEmpty() && !(Boolean) getOrDefault(textOnly)
-                ? MarkupOptions.Choice.builtIn((Boolean) getOrDefault(bodyOnly))
-                : MarkupOptions.Choice.TEXT_ONLY;
+        MarkupChoice pages = getOrDefault(model).isEmpty() && !(Boolean) getOrDefault(textOnly)
+                ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
+                : MarkupChoice.TEXT_ONLY;
         Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), pages, texts.sparkSession());
         return texts.withColumn(
                 getOrDefault(outputCol), SqlFunctions.judging(shared).apply(functions.col(getOrDefault(inputCol))));

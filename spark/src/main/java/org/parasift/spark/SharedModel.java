@@ -14,17 +14,17 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
+import org.parasift.io.internal.markup.MarkupChoice;
 
 /** The models of a job, broadcast as the bytes of their files and parsed once per executor. Thread-safe. */
 final class SharedModel implements Serializable {
     private static final long serialVersionUID = 1;
 
     private final byte[] bytes;
-    private final MarkupOptions.Choice pages;
+    private final MarkupChoice pages;
     private transient @Nullable ParagraphClassifier classifier;
 
-    private SharedModel(byte[] bytes, Model model, MarkupOptions.Choice pages) {
+    private SharedModel(byte[] bytes, Model model, MarkupChoice pages) {
         this.pages = pages;
         this.bytes = bytes;
         this.classifier = pages.applyTo(ParagraphClassifier.of(model));
@@ -45,7 +45,7 @@ final class SharedModel implements Serializable {
 
     /** Broadcasts a model that classifies web pages by their text. */
     static Broadcast<SharedModel> of(Model model, SparkSession spark) {
-        return of(model, MarkupOptions.Choice.TEXT_ONLY, spark);
+        return of(model, MarkupChoice.TEXT_ONLY, spark);
     }
 
     /** Broadcasts another text model with the same settings for web pages. */
@@ -54,7 +54,7 @@ final class SharedModel implements Serializable {
     }
 
     /** Broadcasts a model and the settings for web pages. */
-    static Broadcast<SharedModel> of(Model model, MarkupOptions.Choice pages, SparkSession spark) {
+    static Broadcast<SharedModel> of(Model model, MarkupChoice pages, SparkSession spark) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             ModelFile.write(model, bytes);

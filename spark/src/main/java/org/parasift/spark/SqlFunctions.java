@@ -10,7 +10,7 @@ import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
+import org.parasift.io.internal.markup.MarkupChoice;
 
 /**
  * Registers Spark SQL functions. Their argument is plain text, an HTML fragment or a complete HTML page.
@@ -28,9 +28,7 @@ public final class SqlFunctions {
 
     /** Registers the functions with the built-in text and markup models. */
     public static void register(SparkSession spark) {
-        register(
-                spark,
-                SharedModel.of(ParagraphClassifier.builtIn().model(), MarkupOptions.Choice.builtIn(false), spark));
+        register(spark, SharedModel.of(ParagraphClassifier.builtIn().model(), MarkupChoice.builtIn(false), spark));
     }
 
     /** Registers the functions with a model, which classifies web pages by their text. */

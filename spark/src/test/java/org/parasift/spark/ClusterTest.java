@@ -38,15 +38,15 @@ import scala.reflect.ClassTag;
 
 /** Conditions of real clusters, simulated on this machine. */
 class ClusterTest {
+    @TempDir
+    Path folder;
+
     @Test
     void manySmallFilesShareTasks() throws Exception {
         Path empty = folder.resolve("out");
-        assertThat(Local.spark("many:///2500", empty, "--to", "jsonl").err()).contains("2,500 records");
+        assertThat(Local.spark("many:///2500", empty, "--to", "jsonl").err()).contains("2500 records");
         assertThat(empty.toFile().list((in, name) -> name.startsWith("part-"))).hasSize(3);
     }
-
-    @TempDir
-    Path folder;
 
     /** Names files as {@link #naming} says. */
     public static final class RenamingCommitter extends SQLHadoopMapReduceCommitProtocol {

@@ -52,7 +52,7 @@ class InterruptedRunTest {
         Local.Run resumed = Local.spark(arguments);
         assertThat(resumed.err()).contains("done      600 records");
         assertThat(contents(out)).isEqualTo(contents(whole));
-        assertThat(Local.spark(arguments).err()).contains("there is nothing to resume");
+        assertThat(Local.spark(arguments).err()).contains("nothing to resume in");
         assertThat(Local.spark(input, out, "--resume").err()).contains("a run with different inputs, options or model");
         assertThat(Local.spark(input, folder, "--resume").err()).contains("a folder that contains unrelated files");
     }

@@ -68,7 +68,7 @@ class SiteMemoryTest {
         Path article = Files.writeString(folder.resolve("article.txt"), "Troops crossed the border.\n" + furniture);
         assertThat(Local.parasift("explain", article, "-m", model, "--paragraph", "1")
                         .out())
-                .contains("articles of a site that have this line: 6");
+                .contains("articles on the site that contain this line: 6");
     }
 
     private static List<Double> spamOfSecond(Path out) {
@@ -189,7 +189,7 @@ class SiteMemoryTest {
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .contains("a model that does not use recurring lines")
-                .contains("without --site-memory this one works");
+                .contains("or omit --site-memory");
         assertThat(folder.resolve("out")).doesNotExist();
     }
 }

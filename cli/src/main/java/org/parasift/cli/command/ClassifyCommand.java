@@ -13,6 +13,7 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.PredictionRecords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -66,7 +67,7 @@ final class ClassifyCommand extends Verb {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL));
         input.emptyRows = to == PredictionFormat.JSONL;
-        MarkupOptions.Choice pages = markup.read(model);
+        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
         rules = phrases.rules();

@@ -21,6 +21,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
@@ -141,7 +142,7 @@ final class CleanCommand extends Verb {
         check(
                 !report.instead() || (elsewhere && !OutputOptions.isDash(removed)),
                 "--report - requires all other output to go to files");
-        MarkupOptions.Choice pages = markup.read(model);
+        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
         PhraseOptions.Phrases rules = phrases.rules();

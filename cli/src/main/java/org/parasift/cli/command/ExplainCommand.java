@@ -14,6 +14,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.report.Context;
@@ -64,7 +65,7 @@ final class ExplainCommand extends Verb {
 
     @Override
     int run() throws IOException {
-        MarkupOptions.Choice pages = markup.read(model);
+        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
