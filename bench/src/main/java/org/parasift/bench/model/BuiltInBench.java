@@ -16,11 +16,11 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How fast does the built-in model classify paragraphs? Measures whole articles from text to probability, and feature
+ * How fast does the built-in model sort the paragraphs of articles? Measures whole articles from text to probability, and feature
  * extraction alone.
  */
 @State(Scope.Thread)
-@Label(value = "How fast does the built-in model classify paragraphs?", items = "tokens")
+@Label(value = "How fast does the built-in model sort the paragraphs of articles?", items = "tokens")
 public class BuiltInBench {
     private static final int READINGS = 6;
 

@@ -23,7 +23,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * problems with its own coordinate descent and reaches the same solution.
  */
 @State(Scope.Thread)
-@Label(value = "How fast is a model trained, given the same algorithm?", items = "texts")
+@Label(value = "How long from labelled texts to a model, by the same trainer?", items = "texts")
 public class FitBench {
     /** As {@code parasift train --trainer} reads it. */
     @Param({"logistic", "liblinear(loss=logistic)", "liblinear(loss=svm)"})

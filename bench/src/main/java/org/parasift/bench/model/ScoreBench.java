@@ -20,7 +20,10 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
  * run fails unless both give every text the same label and a probability within {@value #APART}.
  */
 @State(Scope.Thread)
-@Label(value = "How fast does a linear model classify texts, given the same weights?", items = "texts")
+@Label(
+        value =
+                "How fast does a text get its label, with the same weights (the same label for every text and a probability within 1e-5, or the run fails)?",
+        items = "texts")
 public class ScoreBench {
     static final double APART = 1e-5;
 

@@ -18,11 +18,11 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How much faster do trees score rows in batches? Scores news paragraphs with the built-in trees in three ways: a whole
+ * What is it worth to score many rows at once? Scores news paragraphs with the built-in trees in three ways: a whole
  * article at once, complete trees without branches, and node by node.
  */
 @State(Scope.Thread)
-@Label(value = "How much faster do trees score rows in batches?", items = "rows")
+@Label(value = "What is it worth to score many rows at once?", items = "rows")
 public class TreesBench {
     private static final int ARTICLES = 500;
 

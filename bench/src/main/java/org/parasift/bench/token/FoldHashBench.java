@@ -19,12 +19,12 @@ import org.parasift.token.Tokens;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast are words tokenized, case-folded and hashed? A classifier needs words in this form. Lucene is measured
+ * What does it cost to come from English news to one hash a folded word? A classifier needs words in this form. Lucene is measured
  * with the 32-bit String hash, which is the cheapest, and with a common 64-bit hash. The hashCode of its term
  * attribute is unsuitable because it includes the offsets.
  */
 @State(Scope.Thread)
-@Label("How fast are words tokenized, case-folded and hashed?")
+@Label("What does it cost to come from English news to one hash a folded word?")
 public class FoldHashBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 

@@ -14,11 +14,11 @@ import org.parasift.bench.text.TextSet;
 import org.parasift.token.Tokens;
 
 /**
- * How fast are tokenizers on other scripts? Runs the same tokenizers on English for reference, on Russian, on mixed
+ * Does the lead hold outside English? Runs the same tokenizers on English for reference, on Russian, on mixed
  * scripts and on pathological input.
  */
 @State(Scope.Thread)
-@Label("How fast are tokenizers on other scripts?")
+@Label("Does the lead hold outside English?")
 public class ScriptsBench {
     @Param({"ENGLISH", "RUSSIAN", "MIXED", "PATHOLOGICAL"})
     public BenchText script = BenchText.ENGLISH;
