@@ -36,8 +36,15 @@ public final class XlsxRows implements RowSource {
 
     public XlsxRows(Path file, Limits limits) throws IOException {
         checkSizes(file, limits);
-        workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(true, true));
+        workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(hasStyles(file), true));
         sheets = workbook.getSheets().iterator();
+    }
+
+    /** Minimal workbooks have no styles, and the parser fails if it is asked for cell formats then. */
+    private static boolean hasStyles(Path file) throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile())) {
+            return zip.stream().anyMatch(part -> part.getName().matches("(?i).*styles[^/]*\\.xml"));
+        }
     }
 
     /** Measures what the parser would hold: a whole part, or for a streamed sheet its longest row. */
