@@ -25,6 +25,9 @@ import org.parasift.token.Tokens;
  * }</pre>
  */
 public final class ParagraphClassifier {
+    /** The lowest spam probability at which a news model drops a text that has only one line. */
+    private static final double SINGLE_LINE = 0.9;
+
     private static @Nullable ParagraphClassifier builtIn;
 
     private final Model model;
@@ -419,6 +422,8 @@ public final class ParagraphClassifier {
             basis = Basis.UNKNOWN_WORDS;
         } else if (decision == Decision.DROP && isForSubject(session.judge())) {
             basis = Basis.SUBJECT;
+        } else if (decision == Decision.DROP && basis == Basis.PARAGRAPH && isDoubtfulSingleLine(session)) {
+            decision = Decision.REVIEW;
         } else if (decision == Decision.KEEP && topic != null && topic.isUncertain()) {
             decision = Decision.REVIEW;
             basis = Basis.SUBJECT;
@@ -430,6 +435,13 @@ public final class ParagraphClassifier {
                 decision,
                 new Probabilities(model.labels(), session.judge().probabilities()),
                 basis);
+    }
+
+    /** Without an article around it, a headline looks like a teaser, and dropping it would lose the whole record. */
+    private boolean isDoubtfulSingleLine(Session session) {
+        return session.paragraphs() == 1
+                && session.judge().trees().readsLayout()
+                && session.probability(dropLabel) < SINGLE_LINE;
     }
 
     /** Returns whether a dropped paragraph would be kept without the topic filter. */

@@ -84,6 +84,13 @@ class StoryTextTest {
     }
 
     @Test
+    void aRecordOfOneLineIsDroppedOnlyIfItIsClearlyBoilerplate() {
+        String headline = "Peru and Ecuador pull back troops from disputed border river";
+        assertThat(cleaner.clean(headline).text()).isEqualTo(headline);
+        assertThat(cleaner.clean("Sign up for our newsletter").text()).isEmpty();
+    }
+
+    @Test
     void newsAboutBlockedSitesIsNoErrorPage() {
         String news =
                 "Iran blocks foreign news sites\nReaders in Tehran saw \"Access denied\" on Monday after the government blocked"
