@@ -68,7 +68,7 @@ class MainTest {
         assertThat(out.toString())
                 .contains("model\n")
                 .contains("token\n")
-                .contains("tokenizers     How fast are JVM tokenizers");
+                .contains("tokenizers     How fast do the tokenizers of the JVM");
     }
 
     /** Benchmarks take minutes or hours, so only the words of these commands are tried. */
