@@ -8,7 +8,7 @@
   <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Parasift</name>
-  <description>Sorts the paragraphs of scraped news text: on-topic geopolitics or site spam.</description>
+  <description>Removes boilerplate from scraped news by classifying paragraphs as on-topic or spam.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-bench</artifactId>
   <name>Parasift bench</name>
-  <description>Measures the other modules against named peers; imported by nobody.</description>
+  <description>Benchmarks that compare Parasift with other libraries.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -9,7 +9,7 @@
   <version>0.2.0</version>
   <packaging>pom</packaging>
   <name>Parasift BOM</name>
-  <description>Versions of the libraries of Parasift, to import.</description>
+  <description>Bill of materials that aligns the versions of Parasift's artifacts.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

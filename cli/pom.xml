@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-cli</artifactId>
   <name>Parasift cli</name>
-  <description>The program parasift: verbs, input formats, reports.</description>
+  <description>The parasift command-line tool.</description>
   <properties>
     <forkCount>2</forkCount>
   </properties>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-core</artifactId>
   <name>Parasift core</name>
-  <description>Turns text into articles, paragraphs and tokens.</description>
+  <description>Paragraph splitter and Unicode word tokenizer.</description>
   <dependencies>
     <dependency>
       <groupId>com.ibm.icu</groupId>

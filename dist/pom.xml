@@ -10,7 +10,7 @@
   <artifactId>parasift-dist</artifactId>
   <packaging>pom</packaging>
   <name>Parasift dist</name>
-  <description>The program to unpack and run: dist/target/parasift-VERSION.tar.gz and .zip, and parasift-VERSION.jar alone.</description>
+  <description>Distributions of the command-line tool: tar.gz, zip and a standalone jar.</description>
   <properties>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-features</artifactId>
   <name>Parasift features</name>
-  <description>Turns tokens into a sparse vector, by a recipe.</description>
+  <description>Sparse and dense feature extraction for paragraphs.</description>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-train</artifactId>
   <name>Parasift train</name>
-  <description>Turns labelled data into a model and an evaluation.</description>
+  <description>Model training, evaluation and reports.</description>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

@@ -1,5 +1,5 @@
 @echo off
-rem Parasift as it was unpacked. Needs Java 17 or newer: that of JAVA_HOME, else the one on the path.
+rem Runs Parasift from a distribution. Requires Java 17 or newer, in JAVA_HOME or on the path.
 setlocal
 set "JAVA=java"
 if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java"

@@ -1,10 +1,10 @@
-# Starts the program. The launchers of a source tree and of an unpacked archive read this file into their shell.
+# Functions that start the program. The launchers of the checkout and of the distribution both source this file.
 #
-#   JAVA_HOME           the Java to use; without it, the java on the PATH
-#   JAVA_OPTS           options for the Java virtual machine, e.g. -Xmx8g or -XX:+UseG1GC
+#   JAVA_HOME           the Java installation (default: the java on the PATH)
+#   JAVA_OPTS           JVM options, such as -Xmx8g or -XX:+UseG1GC
 #   PARASIFT_JAVA_OPTS  the same, for Parasift only; takes precedence
 
-# File names and arguments are bytes to the system and chars to Java: without a UTF-8 locale it could not name them.
+# Java cannot decode non-ASCII file names and arguments without a UTF-8 locale.
 case ${LC_ALL:-${LC_CTYPE:-${LANG:-}}} in
     *[Uu][Tt][Ff]8* | *[Uu][Tt][Ff]-8*) ;;
     *) LC_ALL=C.UTF-8 && export LC_ALL ;;
@@ -15,13 +15,13 @@ fail() {
     exit 1
 }
 
-# find_java KIND: sets $java; KIND is what is missing if there is none.
+# find_java KIND: sets $java; KIND (Java or JDK) is used in error messages.
 find_java() {
     if [ -n "${JAVA_HOME:-}" ]; then
         java=$JAVA_HOME/bin/java
-        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no bin/java in it; set it to a $1 17 or newer"
+        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, which has no bin/java; set it to $1 17 or newer"
     else
-        java=$(command -v java) || fail "no Java found; install a $1 17 or newer, or set JAVA_HOME to one"
+        java=$(command -v java) || fail "no Java found; install $1 17 or newer, or set JAVA_HOME"
     fi
 }
 
@@ -42,11 +42,10 @@ java_options() {
     options="$collector -Dsun.misc.unsafe.memory.access=allow $options"
 }
 
-# shared_classes JAR: sets $classes to the archive of loaded classes (class data sharing) that belongs to this jar and this
-# Java, or to nothing. With one, Java starts in half the time. The first start has it made in the background, beside the jar or,
-# where nobody may write there, in the user's cache; that no folder can be written is no error. Java takes only classes of the
-# same path, size and date (an unpacked jar is older than what it replaces), so the archive's name has a checksum of these and of
-# $libraries, what else is on the class path.
+# shared_classes JAR: sets $classes to the class data sharing archive for this jar and JVM, if there is one. It halves the start-up
+# time. The first run creates it in the background, next to the jar or else in the user's cache; it is skipped if neither is
+# writable. Java accepts an archive only for a jar with the same path, size and date, and a newly extracted jar may be older than
+# the one it replaces. The archive's name therefore includes a checksum of these and of $libraries, the rest of the class path.
 shared_classes() {
     home=$(readlink -f "$java" 2>/dev/null) && [ -r "${home%/bin/java}/release" ] || return 0
     version=
@@ -70,16 +69,16 @@ shared_classes() {
     done
 }
 
-# common_runs JAR FOLDER OPTION: runs what people start most, with an option for Java. What it writes goes into the folder.
+# common_runs JAR FOLDER OPTION: runs the most common commands with an extra JVM option. Any output goes to FOLDER.
 common_runs() {
     nice "$java" -XX:+UseSerialGC "$3" -cp "$1" org.parasift.cli.CommonRuns
 }
 
-# store_classes JAR STEM SUM VERSION: runs what people start most, and has Java write the classes that this loads into
-# STEM-SUM-VERSION.jsa. Archives with another sum are of a jar that is gone.
+# store_classes JAR STEM SUM VERSION: writes the classes that common_runs loads to STEM-SUM-VERSION.jsa, and deletes the archives
+# of earlier jars.
 store_classes() {
     archive=$2-$3-$4.jsa
-    [ -z "$(find "$archive.new" -prune -mmin +5)" ] || rm -rf "$archive.new" # of one that was killed
+    [ -z "$(find "$archive.new" -prune -mmin +5)" ] || rm -rf "$archive.new" # left by a killed run
     mkdir "$archive.new" || return 0
     for old in "$2"-*.jsa*; do
         case $old in "$2-$3-"*) ;; *) rm -rf "$old" ;; esac
@@ -90,7 +89,7 @@ store_classes() {
     rm -rf "$archive.new"
 }
 
-# is_short ARGS...: is it over before the optimizing compiler pays: help, or a small file?
+# is_short ARGS...: succeeds if the run is too short to benefit from the optimizing compiler, as for help or a small file.
 is_short() {
     files=
     case ${1:-} in
@@ -106,7 +105,7 @@ is_short() {
     [ -n "$files" ]
 }
 
-# start JAR ROOT SEEDS ARGS...: becomes the program. Models are written into ROOT/model; SEEDS has the articles for a first try.
+# start JAR ROOT SEEDS ARGS...: executes the program. Models are written to ROOT/model; SEEDS holds the sample articles.
 start() {
     jar=$1
     root=$2
@@ -129,13 +128,13 @@ start() {
         # The JVM warns on standard output if a small heap cannot hold a young generation of this size.
         train)
             heap='-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off'
-            # Weights are read at random, which takes up to a tenth less time with large pages; Linux may give them to who asks.
+            # Random access to the weights is up to 10% faster with large pages, which Linux may provide only on request.
             ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || heap="$heap -XX:+UseTransparentHugePages"
             ;;
     esac
     classes=
     case $jar in
-        *:*) exec 9<"$jar" && jar=/dev/fd/9 ;; # for Java a colon ends a path
+        *:*) exec 9<"$jar" && jar=/dev/fd/9 ;; # Java treats a colon as a path separator
         *) shared_classes "$jar" ;;
     esac
     java_options -XX:+UseSerialGC

@@ -29,7 +29,7 @@ class BuiltInTest {
                 .doesNotContain("Walmart says");
         assertThat(Run.in(fresh, "", "evaluate", Run.SEEDS).out())
                 .contains("5 articles, 99 paragraphs scored")
-                .doesNotContain("left out", "warning");
+                .doesNotContain("excluded", "skipped", "warning");
         assertThat(Run.in(fresh, "", "explain", ARTICLE, "--paragraph", 20).out())
                 .contains("decision DROP", "score for spam\n");
         assertThat(Run.in(fresh, "", "inspect").out())

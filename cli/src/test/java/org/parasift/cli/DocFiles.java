@@ -17,7 +17,7 @@ import java.util.zip.GZIPOutputStream;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/** Small made-up files of the kinds that the pages speak of. */
+/** Creates the small synthetic files that the documented commands read. */
 final class DocFiles {
     private DocFiles() {}
 
@@ -82,7 +82,7 @@ final class DocFiles {
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
                         .code())
                 .isZero();
-        Files.copy(model, Files.createDirectory(here.resolve("judged")).resolve("_model.psm"));
+        Files.copy(model, Files.createDirectory(here.resolve("classified")).resolve("_model.psm"));
     }
 
     /** The files that train and measure the built-in model, and the public sets of texts. */

@@ -99,7 +99,7 @@ class HelpTest {
 
     @Test
     void sparkIsListedAndSaysWhereItIs() {
-        Run run = Run.in(root, "", "spark", "crawl", "judged", "--resume");
+        Run run = Run.in(root, "", "spark", "crawl", "classified", "--resume");
         assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(run.err()).contains("start it with ./parasift spark").hasLineCount(1);
     }

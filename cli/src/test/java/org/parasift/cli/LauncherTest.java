@@ -105,7 +105,7 @@ class LauncherTest {
         launcher = Files.move(root, folder.resolve("9:30")).resolve("parasift");
         Run run = launch(Map.of("JAVA_HOME", launcher.resolveSibling("jdk").toString()), "train");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("9:30, because a colon ends a path").hasLineCount(1);
+        assertThat(run.err()).contains("9:30, because the path contains a colon").hasLineCount(1);
     }
 
     @Test
@@ -243,13 +243,13 @@ class LauncherTest {
         assertThat(launch(Map.of("SPARK_HOME", home.toString()), "spark", "in", "out")
                         .out())
                 .contains(":" + home + "/jars/*]");
-        assertThat(launch(Map.of("SPARK_HOME", "/none"), "spark").err()).contains("no folder jars in it");
+        assertThat(launch(Map.of("SPARK_HOME", "/none"), "spark").err()).contains("has no jars folder");
     }
 
     @Test
     void saysWhichJdkItNeeds() throws Exception {
-        assertThat(launch(Map.of("FAKE_VERSION", "11"), "train").err()).contains("is Java 11; a JDK 17 or newer");
-        assertThat(launch(Map.of("FAKE_VERSION", "1.8"), "train").err()).contains("is Java 1; a JDK 17 or newer");
+        assertThat(launch(Map.of("FAKE_VERSION", "11"), "train").err()).contains("is Java 11; JDK 17 or newer");
+        assertThat(launch(Map.of("FAKE_VERSION", "1.8"), "train").err()).contains("is Java 1; JDK 17 or newer");
         assertThat(launch(Map.of("FAKE_MODULE", "java.base@17"), "train").err()).contains("not a JRE");
         assertThat(launch(Map.of("JAVA_HOME", "/none"), "train").err()).contains("JAVA_HOME is /none");
         assertThat(launch(

@@ -59,7 +59,7 @@ class NewsTrainingTest {
         Files.createDirectories(root.resolve("train/labels"));
         Run run = Run.in(root, "", "train", "--shipped", root);
         assertTrained(run);
-        assertThat(run.out()).contains("another model");
+        assertThat(run.out()).contains("differs from the new model");
     }
 
     private void assertTrained(Run run) throws IOException {

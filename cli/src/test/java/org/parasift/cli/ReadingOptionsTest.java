@@ -46,7 +46,7 @@ class ReadingOptionsTest {
         Run counted = run(from, "");
         assertThat(counted.code()).as(counted.err()).isZero();
         assertThat(counted.err())
-                .contains("table.txt:3: no label, left out", "table.txt:5: a blank text, left out")
+                .contains("table.txt:3: no label, skipped", "table.txt:5: a blank text, skipped")
                 .endsWith("done      6 records read, 2 skipped (1 × a blank text, 1 × no label)\n");
         Run strict = run(from, " --strict");
         assertThat(strict.code()).isEqualTo(1);

@@ -63,7 +63,7 @@ class RestoreTest {
         Run clean = Run.in(root, "", args);
         assertThat(clean.code()).as(clean.err()).isZero();
         assertThat(clean.out()).isNotEqualTo(all.toString());
-        assertThat(clean.err()).contains("parasift: 1 article lost more than half of the text, 1 all of it\n");
+        assertThat(clean.err()).contains("parasift: 1 article lost more than half of the text (1 emptied)\n");
         JsonNode span =
                 JSON.readTree(Files.readAllLines(removed).get(0)).path("spans").path(0);
         assertThat(span.path("label").asText()).isEqualTo("spam");

@@ -61,7 +61,7 @@ class SlowDocCommands {
                 .isZero();
         DocFiles.fill(copy());
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
-        run("rm -r judged train/labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
+        run("rm -r classified train/labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
         run("echo article,subject | tee train/labels/subjects.csv train/labels/topics.csv");
     }
 

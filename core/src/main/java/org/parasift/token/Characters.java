@@ -74,7 +74,7 @@ final class Characters {
     static {
         try (InputStream in = Characters.class.getResourceAsStream(FILE)) {
             if (in == null) {
-                throw new IOException("resource " + FILE + " is missing beside " + Characters.class);
+                throw new IOException("resource " + FILE + " is missing from the package of " + Characters.class);
             }
             Varints data = new Varints(in.readAllBytes());
             BLOCKS = readProperties(data);

@@ -50,7 +50,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
         Set<Class<?>> kinds = new HashSet<>();
         for (FeatureFamily family : families) {
             if (!kinds.add(family.getClass())) {
-                throw new IllegalArgumentException("a feature family stands twice in " + families);
+                throw new IllegalArgumentException("duplicate feature family in " + families);
             }
         }
     }

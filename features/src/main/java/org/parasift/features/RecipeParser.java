@@ -174,7 +174,7 @@ final class RecipeParser {
         Matcher matcher = TEXT_SCORES.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "'" + text + "' (expected text-scores names=A,B article=A around=B, the last two if wanted)");
+                    "'" + text + "' (expected text-scores names=A,B article=A around=B; article and around are optional)");
         }
         return new TextScores(names(matcher.group(1)), names(matcher.group(2)), names(matcher.group(3)));
     }

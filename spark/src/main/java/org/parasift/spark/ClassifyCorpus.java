@@ -172,7 +172,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
                         + ModelOption.fingerprint(read) + pages.text() + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
-            console.say("done      already; nothing to resume in " + out);
+            console.say("done      nothing to resume in " + out + ", which is complete");
             return ExitCode.DONE;
         }
         CorpusRun run = new CorpusRun(

@@ -43,7 +43,7 @@ class PySparkTest {
     Path folder;
 
     @Test
-    void theProgramOfTheDocsJudgesAndCleans() throws Exception {
+    void theDocumentedProgramClassifiesAndCleans() throws Exception {
         assumeTrue(run("-c", "import pyspark") == 0, "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
         Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")));
@@ -65,13 +65,13 @@ class PySparkTest {
                                                 + ".config(\"spark.driver.host\", \"127.0.0.1\")"
                                                 + ".config(\"spark.ui.enabled\", \"false\").master(\"local[1]\")")
                         + "\nopen('cleaned.txt', 'w', newline='').write(cleaned.first()[0])\n"
-                        + "open('judged.txt', 'w', newline='').write(judged.first().parasift.cleaned)\n");
+                        + "open('classified.txt', 'w', newline='').write(classified.first().parasift.cleaned)\n");
         assertThat(run(script.toString()))
                 .as(Files.readString(folder.resolve("log")))
                 .isZero();
         String expected = Local.parasift("clean", articles.resolve("a.txt")).out();
         assertThat(folder.resolve("cleaned.txt")).hasContent(expected);
-        assertThat(folder.resolve("judged.txt")).hasContent(expected);
+        assertThat(folder.resolve("classified.txt")).hasContent(expected);
     }
 
     /** The exit code of Python; another one if there is none. */

@@ -56,7 +56,7 @@ record CalibrationChoice(
     static CalibrationChoice of(
             List<List<Prediction>> heldOut, List<String> labels, CalibrationMethod wanted, boolean constant) {
         if (wanted == CalibrationMethod.NONE) {
-            return none(heldOut, "as wanted");
+            return none(heldOut, "as requested");
         }
         List<Prediction> all = join(heldOut, -1);
         long fewest = fewest(all, labels);

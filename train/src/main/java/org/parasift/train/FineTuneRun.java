@@ -296,7 +296,7 @@ public final class FineTuneRun {
                             : " The " + base.name() + " model's own cross-validation gave spam F1 " + own + "."));
         } else if (!known.isEmpty()) {
             warnings.add(known.size() + " of " + articles + " articles trained the " + base.name()
-                    + " model; they are used for training but left out of the comparison.");
+                    + " model; they are used for training but excluded from the comparison.");
         }
         int seen = Sketches.of(base.development()).copies(corpus.articles()).size();
         if (seen > 0) {

@@ -104,7 +104,7 @@ class CalibrationChoiceTest {
     @Test
     void noneAndScoresThatTellNothingStayAsTheyAre() {
         CalibrationChoice none = choice(4000, p -> p * p, CalibrationMethod.NONE);
-        assertThat(none.text()).isEqualTo("none: as wanted");
+        assertThat(none.text()).isEqualTo("none: as requested");
         CalibrationChoice falling = choice(4000, p -> 1 - p, CalibrationMethod.PLATT);
         assertThat(falling.text()).isEqualTo("none: scores do not correlate with a label");
         assertThat(falling.folds()).isEqualTo(folds(4000, TWO, p -> 1 - p));

@@ -261,6 +261,6 @@ class TrainRunTest {
         ParagraphClassifier classifier = ParagraphClassifier.load(result.modelFile());
         assertThatThrownBy(() -> Evaluation.of(classifier, CorpusReader.readCsv(csv, CsvColumns.USUAL)))
                 .isInstanceOf(InputException.class)
-                .hasMessageContaining("no row that counts");
+                .hasMessageContaining("no rows to score");
     }
 }

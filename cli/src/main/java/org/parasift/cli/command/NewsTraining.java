@@ -44,9 +44,9 @@ record NewsTraining(Console console, long seed, Path output) {
         try {
             boolean same = Arrays.equals(
                     ModelOption.bytes(ParagraphClassifier.builtIn().model()), ModelOption.bytes(model));
-            return same ? "the same bytes" : "another model";
+            return same ? "identical to the new model" : "differs from the new model";
         } catch (ModelFormatException e) {
-            return "none to compare with";
+            return "not available for comparison";
         }
     }
 
@@ -59,15 +59,15 @@ record NewsTraining(Console console, long seed, Path output) {
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
                 + Figures.count(corpus.articles().size(), "article") + ", "
                 + Figures.count(corpus.counted().size(), "paragraph")
-                + "; without labels " + Figures.count(raw.size(), "article") + "\n");
+                + "; " + Figures.count(raw.size(), "unlabelled article") + "\n");
         for (NewsPreset.Part part : result.parts()) {
             text.append(
-                    "held out  by " + part.name() + ", with all near-duplicates, those without labels among them\n\n"
+                    "held out  by " + part.name() + ", including labelled and unlabelled near-duplicates\n\n"
                             + ScoreTable.of(part.evaluation()) + "\n");
         }
         if (result.parts().size() == 1) {
             text.append(
-                    "warning   no scores by site: the column site names too few; on sites that it has not seen the model is worse\n");
+                    "warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
         }
         console.describe(text.append(wrote(result.model())), OutputOptions.isDash(output));
         return ExitCode.DONE;

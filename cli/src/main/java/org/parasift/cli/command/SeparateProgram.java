@@ -50,7 +50,7 @@ abstract class SeparateProgram implements Callable<Integer> {
 
                     Examples:
                       ./parasift spark --help
-                      ./parasift spark crawl/ judged/
+                      ./parasift spark crawl/ classified/
                       spark-submit --class org.parasift.spark.ClassifyCorpus parasift-spark.jar hdfs:///in hdfs:///out""")
     static final class Spark extends SeparateProgram {
         Spark(Console console) {

@@ -41,7 +41,7 @@ final class UnlabelledArticles {
                     throw new IOException(failed.reason());
                 }
                 console.counts().fail(failed.reason());
-                console.complain(failed.reason() + " (left out)");
+                console.complain(failed.reason() + " (skipped)");
             }
         }
         console.tell(documents.notices(), documents.replaced());

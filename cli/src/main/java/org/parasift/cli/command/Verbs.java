@@ -71,7 +71,7 @@ public final class Verbs {
             case "help" -> new HelpCommand().on(console);
             case "completion" -> new CompletionCommand().on(console);
             case "man" -> new ManCommand().on(console);
-            default -> throw new IllegalArgumentException("no verb " + name);
+            default -> throw new IllegalArgumentException("no command " + name);
         };
     }
 }

@@ -99,7 +99,7 @@ public final class ArticleOutcomes {
     public synchronized void tellLanguages(Console console) {
         if (otherLanguage > 0) {
             console.complain(Figures.count(otherLanguage, "article")
-                    + " kept for review: in a language or script that the model has not learned");
+                    + " kept for review: unsupported language or script");
         }
     }
 
@@ -110,15 +110,15 @@ public final class ArticleOutcomes {
             console.complain("removed " + Figures.count(errorPages, "error, bot-check or region-block page"));
         }
         if (whole > 0) {
-            console.complain(Figures.count(whole, "article") + " kept whole: too little would have been left");
+            console.complain(Figures.count(whole, "article") + " kept whole: less than --keep-at-least would remain");
         }
         if (emptied + mostlyDropped > 0) {
-            console.complain(Figures.count(emptied + mostlyDropped, "article") + " lost more than half of the text, "
-                    + Figures.grouped(emptied) + " all of it"
+            console.complain(Figures.count(emptied + mostlyDropped, "article") + " lost more than half of the text ("
+                    + Figures.grouped(emptied) + " emptied)"
                     + (forSubject == 0
                             ? ""
                             : "; " + Figures.grouped(forSubject)
-                                    + " for the subject, which is not geopolitics: --any-subject keeps such articles"));
+                                    + " off-topic (--any-subject keeps articles that are not about geopolitics)"));
         }
     }
 }

@@ -190,7 +190,7 @@ public final class Decompression {
             return new IOException(
                     said.startsWith(what) || said.startsWith("unsupported")
                             ? said
-                            : what + " data (after " + unpacked + " unpacked bytes: " + said + ")",
+                            : what + " data (after " + unpacked + " decompressed bytes: " + said + ")",
                     trouble);
         }
     }

@@ -214,7 +214,7 @@ final class GzipMembers extends InputStream {
         inMember = false;
         damaged = true;
         next = begin;
-        return new DamagedException("damaged gzip (after " + unpacked + " unpacked bytes)", begun);
+        return new DamagedException("damaged gzip (after " + unpacked + " decompressed bytes)", begun);
     }
 
     /** A member that was cut off takes others for its own rest: the search goes on behind its beginning. */
@@ -227,7 +227,7 @@ final class GzipMembers extends InputStream {
                 return damage();
             }
         }
-        return new EOFException("truncated gzip (after " + unpacked + " unpacked bytes)");
+        return new EOFException("truncated gzip (after " + unpacked + " decompressed bytes)");
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class Notices implements Serializable {
      */
     public void skip(String cause, String hint, String place) {
         skipped.merge(cause, 1L, Long::sum);
-        add(cause + ", left out" + hint, place);
+        add(cause + ", skipped" + hint, place);
     }
 
     /** {@return the number of skipped records by cause} */

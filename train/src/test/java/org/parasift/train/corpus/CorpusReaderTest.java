@@ -290,8 +290,8 @@ class CorpusReaderTest {
         assertThat(texts(corpus.examples())).containsExactly("one", "three");
         assertThat(corpus.notices().lines())
                 .containsExactly(
-                        file + ":3: no label, left out (--strict refuses such rows)",
-                        file + ":4: a blank text, left out (--strict refuses such rows)");
+                        file + ":3: no label, skipped (--strict refuses such rows)",
+                        file + ":4: a blank text, skipped (--strict refuses such rows)");
         CorpusOptions strict = new CorpusOptions(
                 CsvColumns.USUAL, Optional.empty(), false, true, Optional.empty(), false, 1000, text -> text);
         assertThatThrownBy(() -> CorpusReader.read(file, strict))

@@ -67,7 +67,7 @@ class FolderFilesTest {
                         "sub/|sub/g.html");
         assertThat(notices.lines())
                 .containsExactly(folder.resolve("i.csv") + ", " + folder.resolve("j.pdf")
-                        + ": a file of another type, left out; pass such files by name to read them");
+                        + ": a file of another type, skipped; pass such files by name to read them");
         assertThat(found(new Notices(), Format.CSV)).contains("|i.csv").doesNotContain("|b.txt");
         assertThat(found(new Notices(), Format.LINES)).contains("|U.S. talks", "|b.txt", "|e.md", "|f");
     }
