@@ -1,6 +1,7 @@
 package org.parasift.bench;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -15,7 +16,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "html",
         description =
-                "Cross-validates the markup model by site on html-dev.jsonl.xz and compares it with the stored output of"
+                "Cross-validates the markup model by site on html-dev.jsonl.xz, in DIR or DIR/html, and compares it with the stored output of"
                         + " trafilatura and Readability. Prints and writes html.md and html.json.",
         sortOptions = false,
         footer = {
@@ -36,7 +37,10 @@ final class HtmlCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Path data = options.data(HtmlRun.FILES.toArray(String[]::new));
+        // The data folder that the other commands read keeps the pages in a subfolder.
+        String folder = Files.isDirectory(options.data().resolve("html")) ? "html/" : "";
+        Path data = options.data(HtmlRun.FILES.stream().map(folder::concat).toArray(String[]::new))
+                .resolve(folder);
         RunInfo info = RunInfo.here("html", Reports.root(), "", "", "");
         HtmlRun run = new HtmlRun(data, options.quick(), options::say);
         if (texts != null) {
