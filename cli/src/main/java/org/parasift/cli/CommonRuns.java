@@ -9,8 +9,8 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 
 /**
- * Runs what people start most, on a text of its own and without output. The launcher has Java store the classes that this loads
- * (class data sharing), so that later starts need not read, check and link them.
+ * Runs the most common commands on a sample text, without output. The launcher stores the classes that this loads in a class data
+ * sharing archive, which speeds up later starts.
  */
 final class CommonRuns {
     private static final String ARTICLE = """
@@ -24,7 +24,7 @@ final class CommonRuns {
 
     private CommonRuns() {}
 
-    /** Ends the virtual machine. */
+    /** Runs the commands and exits the JVM. */
     public static void main(String[] args) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("parasift");
         Path article = Files.writeString(folder.resolve("article.txt"), ARTICLE);

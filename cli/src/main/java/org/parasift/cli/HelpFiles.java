@@ -8,11 +8,11 @@ import org.parasift.cli.command.Verbs;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 
-/** Writes what a package of the program carries beside it: manual pages and completions, made from the options themselves. */
+/** Generates the manual pages and shell completions of a distribution from the command definitions. */
 final class HelpFiles {
     private HelpFiles() {}
 
-    /** Writes into the folder that is named. */
+    /** Writes the files to the given folder. */
     public static void main(String[] args) throws IOException {
         Path pages = Files.createDirectories(Path.of(args[0], "man", "man1"));
         write(pages.resolve("parasift.1"), "man");
@@ -25,7 +25,7 @@ final class HelpFiles {
         }
     }
 
-    /** What a verb prints. */
+    /** Returns the output of a command. */
     private static void write(Path file, String... args) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             Console console = new Console(new RecordOutput(out, file.toString()), System.err, Path.of("."));

@@ -52,9 +52,9 @@ public final class Parasift {
         return "parasift " + (version == null ? "(development)" : version);
     }
 
-    /** Runs a verb; all it has to say is said when this returns. */
+    /** Runs a command and flushes all its output. */
     static int run(Console console, String... args) {
-        if (args.length == 1 && args[0].equals("--version")) { // scripts ask for it often: without setting up any verb
+        if (args.length == 1 && args[0].equals("--version")) { // fast path that sets up no command
             return printed(console, version() + "\n", ExitCode.DONE);
         }
         Verbs.readAhead(args);
@@ -73,14 +73,14 @@ public final class Parasift {
             code = args.length == 0 ? nothingAsked(console, program) : program.execute(args);
             console.counts().line().ifPresent(console::say);
         } catch (OutOfMemoryError e) {
-            // Everything a verb holds is garbage by now; saying so is possible.
+            // The command's memory is collectable by now, so printing is safe.
             console.complain("out of memory; increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g");
             code = ExitCode.BAD_INPUT;
         }
         return printed(console, help.toString().replace("\r\n", "\n"), code);
     }
 
-    /** Prints a text; returns the exit code, which is another one if nothing but this fails. */
+    /** Prints a text and returns the exit code, which changes only if printing is the first failure. */
     private static int printed(Console console, String text, int code) {
         try {
             console.out().write(text);
@@ -128,7 +128,7 @@ public final class Parasift {
         return ExitCode.WRONG_USAGE;
     }
 
-    /** One line for the person, a code for the script. */
+    /** Prints a one-line error and returns its exit code. */
     static int failure(Console console, Throwable e) {
         if (e instanceof UncheckedIOException || e instanceof ExecutionException) {
             Throwable cause = e.getCause();
@@ -158,7 +158,7 @@ public final class Parasift {
         return ExitCode.BAD_INPUT;
     }
 
-    /** What is wrong, with the file's name first. */
+    /** Describes an error, starting with the file name. */
     static String message(Throwable e) {
         if (e instanceof FileSystemException trouble && trouble.getFile() != null) {
             return IoMessages.of(trouble.getFile(), trouble);

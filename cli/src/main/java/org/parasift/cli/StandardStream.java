@@ -11,15 +11,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Standard output or standard error. On a terminal control characters are shown as pictures ({@code ␛}), so that no text can
- * retitle or clear it or hide what was written; colours pass. Of a pipe that nobody reads the failure is the same in every
- * language of the system.
+ * Wraps standard output or standard error. On a terminal, control characters other than colour codes are shown as symbols
+ * ({@code ␛}), so that input text cannot retitle or clear it or hide output. A closed pipe gives the same error in every locale.
  */
 final class StandardStream extends FilterOutputStream {
     private static final int ESCAPE = 0x1B;
     private static final int DELETE = 0x7F;
 
-    /** Sets colours and weights: all but 8, which hides text. */
+    /** Matches colour and weight codes other than 8, which hides text. */
     private static final String COLOUR = "\\[([0-7]|[2-4][0-9])?(;([0-7]|[2-4][0-9]))*m";
 
     private static final int LONGEST_COLOUR = 16;
@@ -36,18 +35,18 @@ final class StandardStream extends FilterOutputStream {
         this.descriptor = descriptor;
     }
 
-    /** Standard output; not {@link System#out}, which would keep a closed pipe to itself. */
+    /** Opens standard output directly, because {@link System#out} would hide a closed pipe. */
     static StandardStream output(boolean terminal) {
         return new StandardStream(
                 new FileOutputStream(FileDescriptor.out), terminal, false, Path.of("/proc/self/fd/1"));
     }
 
-    /** Standard error, where a line may be written anew after a carriage return. */
+    /** Opens standard error, where a carriage return may rewrite a line. */
     static StandardStream error(boolean terminal) {
         return new StandardStream(new FileOutputStream(FileDescriptor.err), terminal, true, Path.of("/proc/self/fd/2"));
     }
 
-    /** What a terminal gets instead of some bytes of UTF-8. */
+    /** Escapes UTF-8 bytes for a terminal. */
     static byte[] shown(byte[] bytes, int from, int length, boolean returns) {
         ByteArrayOutputStream shown = new ByteArrayOutputStream(length);
         int end = from + length;
@@ -75,7 +74,7 @@ final class StandardStream extends FilterOutputStream {
         return c == '\n' || c == '\t' || (c == '\r' && (returns || next == '\n'));
     }
 
-    /** The length of a sequence that sets colours, without the escape; 0 if there is none. */
+    /** Returns the length of a colour sequence without its escape character, or 0 if there is none. */
     private static int colour(byte[] bytes, int from, int end) {
         for (int i = from; i < end && i < from + LONGEST_COLOUR; i++) {
             if (bytes[i] == 'm') {
@@ -104,7 +103,7 @@ final class StandardStream extends FilterOutputStream {
         }
     }
 
-    /** Where the system says so; the message of a failure is in its language. */
+    /** Asks the system where possible, because error messages are localized. */
     private boolean isPipe() throws IOException {
         return Files.isSymbolicLink(descriptor)
                 && Files.readSymbolicLink(descriptor).toString().startsWith("pipe:");

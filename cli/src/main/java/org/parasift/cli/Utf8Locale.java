@@ -10,19 +10,19 @@ import java.util.Map;
 import java.util.OptionalInt;
 
 /**
- * Starts the program again where the system's locale is not UTF-8, as in many containers: file names are bytes there, and Java
- * cannot name those beyond ASCII. Only a new virtual machine reads them in another way.
+ * Restarts the program if the system locale is not UTF-8, as in many containers. Java cannot handle non-ASCII file names in such a
+ * locale, and only a new JVM can use another.
  */
 final class Utf8Locale {
-    /** Set for the second start, lest there be a third. */
+    /** Set in the restarted JVM to prevent a further restart. */
     private static final String STARTED_AGAIN = "PARASIFT_UTF8_LOCALE";
 
-    /** How this virtual machine was started, as Linux has it: bytes, with a zero behind each argument. */
+    /** The NUL-terminated arguments of this JVM, as Linux provides them. */
     private static final Path COMMAND = Path.of("/proc/self/cmdline");
 
     private Utf8Locale() {}
 
-    /** Runs the program in a UTF-8 locale if it needs one, and returns its exit code; empty if this one is as good. */
+    /** Restarts the program in a UTF-8 locale and returns its exit code, or empty if no restart is needed. */
     static OptionalInt run(String... args) throws IOException, InterruptedException {
         boolean good = System.getProperty("sun.jnu.encoding", "").equalsIgnoreCase("UTF-8")
                 || Arrays.stream(args).noneMatch(Utf8Locale::mayNameOthers)
@@ -38,13 +38,13 @@ final class Utf8Locale {
         return OptionalInt.of(program.waitFor());
     }
 
-    /** Whether an argument is not ASCII, or a folder, whose files' names may not be. */
+    /** Returns whether an argument is non-ASCII, or a folder that may contain non-ASCII names. */
     private static boolean mayNameOthers(String arg) {
         return !StandardCharsets.US_ASCII.newEncoder().canEncode(arg)
                 || (!arg.isEmpty() && Files.isDirectory(Path.of(arg)));
     }
 
-    /** Arguments with a zero behind each, as words of a shell, every byte by its number. */
+    /** Converts NUL-terminated arguments to shell words, escaping every byte. */
     static String quote(byte[] args) {
         StringBuilder words = new StringBuilder();
         boolean begins = true;

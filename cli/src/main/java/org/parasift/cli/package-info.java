@@ -1,8 +1,7 @@
 /**
- * The program {@code parasift}. {@link org.parasift.cli.Main} connects it to the machine;
- * {@link org.parasift.cli.Parasift} parses the command line, runs a verb of {@link org.parasift.cli.command.Verbs}, and turns every
- * failure into one line and an exit code. What verbs read comes from {@link org.parasift.io.Documents}, what
- * they write goes through {@link org.parasift.cli.output}.
+ * The {@code parasift} program. {@link org.parasift.cli.Main} is the entry point. {@link org.parasift.cli.Parasift} parses the
+ * command line, runs one of the {@link org.parasift.cli.command.Verbs}, and turns every failure into one line and an exit code.
+ * Commands read through {@link org.parasift.io.Documents} and write through {@link org.parasift.cli.output}.
  */
 @NullMarked
 package org.parasift.cli;

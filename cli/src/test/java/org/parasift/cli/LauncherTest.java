@@ -105,7 +105,9 @@ class LauncherTest {
         launcher = Files.move(root, folder.resolve("9:30")).resolve("parasift");
         Run run = launch(Map.of("JAVA_HOME", launcher.resolveSibling("jdk").toString()), "train");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("9:30, because the path contains a colon").hasLineCount(1);
+        assertThat(run.err())
+                .contains("9:30, because the path contains a colon")
+                .hasLineCount(1);
     }
 
     @Test

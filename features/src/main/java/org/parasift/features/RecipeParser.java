@@ -173,8 +173,8 @@ final class RecipeParser {
     private static TextScores textScores(String text) {
         Matcher matcher = TEXT_SCORES.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' (expected text-scores names=A,B article=A around=B; article and around are optional)");
+            throw new IllegalArgumentException("'" + text
+                    + "' (expected text-scores names=A,B article=A around=B; article and around are optional)");
         }
         return new TextScores(names(matcher.group(1)), names(matcher.group(2)), names(matcher.group(3)));
     }

@@ -113,7 +113,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     }
 
     /**
-     * Checks whether a file may contain records, judging by its name.
+     * Checks by its name whether a file may contain records.
      *
      * @param file the file name
      * @return true if it has no suffix or the suffix of a supported format, including tables
@@ -184,7 +184,7 @@ public final class Documents implements Iterator<Document>, Closeable {
         try {
             finish();
         } catch (IOException e) {
-            // The file has failed already; that it does not even close adds nothing.
+            // The file has already been reported as failed.
             reader = null;
         }
         return new Document.Failed(InputFiles.id(name), reason);

@@ -44,11 +44,11 @@ import picocli.CommandLine.Spec;
                   ./parasift spark 'crawl/*.warc.gz' classified/ --resume
                   spark-submit --class org.parasift.spark.ClassifyCorpus parasift-spark.jar hdfs:///in hdfs:///out""")
 public final class ClassifyCorpus implements Callable<Integer> {
-    /** What is written. */
+    /** The output formats. */
     enum To {
         /** Parquet. */
         PARQUET,
-        /** A line of JSON a record. */
+        /** One JSON object per line. */
         JSONL
     }
 
@@ -150,7 +150,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         }
     }
 
-    /** On this machine unless the user has said where, and then open to nobody else. */
+    /** Defaults to a local master that is not reachable from other machines. */
     private static SparkConf local(SparkConf conf) {
         if (conf.get("spark.master", "local").startsWith("local")) {
             conf.setIfMissing("spark.master", "local[*]")

@@ -29,28 +29,28 @@ import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Notices;
 
 /**
- * A file of a corpus, wherever Hadoop finds it.
+ * A corpus file on any Hadoop file system.
  *
- * @param name its address; of a local file its path, so that messages and ids are those of the command line
- * @param folder the input folder that it was found in, or the one that it lies in if it was named itself; ends with a slash
- * @param length in bytes, packed as it is
- * @param changed when, in milliseconds
+ * @param name its URI, or its path if it is local, so that messages and ids match the command line's
+ * @param folder the input folder that contains it, or its parent if it was named directly; ends with a slash
+ * @param length its size on disk in bytes
+ * @param changed its modification time in milliseconds
  */
 record CorpusFile(String name, String folder, long length, long changed) implements Serializable {
     private static final Set<String> OBJECT_STORES = Set.of("s3", "s3a", "gs", "oss");
 
     /**
-     * The files that some names stand for, sorted.
+     * Expands names to a sorted list of files.
      *
      * @param names files, folders, or patterns such as {@code crawl/*.warc.gz}
-     * @param notices hear of files in folders that are left out
+     * @param notices receives warnings about skipped files
      */
     static List<CorpusFile> find(List<String> names, Configuration configuration, Notices notices) throws IOException {
         List<CorpusFile> found = new ArrayList<>();
         for (String name : names) {
             Path path = new Path(name);
             FileSystem system = path.getFileSystem(configuration);
-            // What is there is no pattern: a[1].jsonl.
+            // An existing name such as a[1].jsonl is not a pattern.
             FileStatus[] matching = system.exists(path)
                     ? new FileStatus[] {system.getFileStatus(path)}
                     : system.globStatus(path, match -> !isIgnored(match.getName()));
@@ -107,7 +107,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 name -> system.getFileStatus(new Path(folder, new Path(null, null, name))));
     }
 
-    /** As Spark does: {@code _SUCCESS} and the like stand beside data, {@code _day=1} is a folder of it. */
+    /** Like Spark, treats {@code _SUCCESS} and similar names as markers, but {@code _day=1} as a partition. */
     private static boolean isIgnored(String name) {
         return (name.startsWith("_") && !name.contains("="))
                 || name.endsWith("._COPYING_")
@@ -123,14 +123,13 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return name.endsWith("/") ? name : name + "/";
     }
 
-    /** What a file or folder is called. */
+    /** Returns the name of a file or folder. */
     static String name(Path path) {
         return "file".equals(path.toUri().getScheme()) ? path.toUri().getPath() : path.toString();
     }
 
     /**
-     * Returns whether a corpus is Parquet. The first file without a suffix, as Hive writes them, is opened and stands for
-     * all such files.
+     * Returns whether a corpus is Parquet. The first file without a suffix, as Hive writes them, decides for all such files.
      *
      * @throws InputException if only some files are Parquet
      */

@@ -27,25 +27,25 @@ import org.parasift.classify.ModelFile;
 import org.parasift.train.corpus.InputException;
 
 /**
- * The folder that a corpus is written to, batch by batch, so that a run that was ended can be continued:
+ * The output folder, written batch by batch so that an interrupted run can be resumed:
  *
  * <pre>
  * OUT/part-00000.json        the output; complete files only
  * OUT/_SUCCESS               when all is done
- * OUT/_model.psm             the model, if it has learned what recurs on the sites
+ * OUT/_model.psm             the model, if it has site memory
  * OUT/_parasift/plan         what the run reads, and how; must be the same when it is continued
  * OUT/_parasift/work/0       what Spark writes of a batch
  * OUT/_parasift/done/0       the batch is complete, with its counts
  * </pre>
  *
- * <p>A batch whose counts are there is never judged again. Its files take their places one by one, which may be repeated.
+ * <p>A batch that has counts is never classified again. Moving its files to their final names is idempotent.
  */
 final class CorpusOutput {
     private static final String SUCCESS = "_SUCCESS";
     private static final String COUNTS = "_counts";
     private static final String MODEL = "_model.psm";
 
-    /** The number of a partition, that of a piece of it, and the suffix. */
+    /** Matches a partition number, a piece number and the suffix. */
     private static final Pattern PART = Pattern.compile("part-([0-9]+)-[0-9a-f-]{36}-c([0-9]+)(?:-[^.]*)?(\\..*)");
 
     private static final int RENAME_THREADS = 16;
@@ -61,8 +61,8 @@ final class CorpusOutput {
     /**
      * Opens the folder.
      *
-     * @param resume whether what is there may be continued
-     * @throws InputException if there is something and it may not
+     * @param resume whether an existing run may be resumed
+     * @throws InputException if the folder has content that cannot be resumed
      */
     static CorpusOutput open(String name, Configuration configuration, boolean resume) throws IOException {
         Path path = new Path(name);
@@ -80,10 +80,10 @@ final class CorpusOutput {
     }
 
     /**
-     * Whether a run has ended here.
+     * Returns whether a run has completed in this folder.
      *
      * @param command see {@link CorpusRun#run}
-     * @throws InputException if it was another one
+     * @throws InputException if it was a different run
      */
     boolean isComplete(String command) throws IOException {
         Path success = new Path(folder, SUCCESS);
@@ -94,7 +94,7 @@ final class CorpusOutput {
         return true;
     }
 
-    /** Refuses to go on with what another run has left. */
+    /** Refuses to resume a different run. */
     void requireSame(String command, String left) {
         if (!command.equals(left)) {
             throw new InputException(
@@ -105,17 +105,17 @@ final class CorpusOutput {
         }
     }
 
-    /** The plan of the run that is to be continued; empty if there is none. */
+    /** Returns the plan of the interrupted run, or empty if there is none. */
     String plan() throws IOException {
         return read(new Path(folder, "_parasift/plan"));
     }
 
-    /** Keeps the plan for a run that may have to be continued. */
+    /** Stores the plan for resuming. */
     void plan(String text) throws IOException {
         write(new Path(folder, "_parasift/plan"), text);
     }
 
-    /** The model that an interrupted run has made. */
+    /** Returns the model that an interrupted run stored. */
     Optional<Model> model() throws IOException {
         Path file = new Path(folder, MODEL);
         if (!files.exists(file)) {
@@ -126,20 +126,20 @@ final class CorpusOutput {
         }
     }
 
-    /** Keeps the model that the corpus is judged with; it stays, for the command line. */
+    /** Stores the model that classifies the corpus. It is kept for use on the command line. */
     void model(Model model) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ModelFile.write(model, bytes);
         write(new Path(folder, MODEL), bytes.toByteArray());
     }
 
-    /** What a batch has counted that is complete, or has to get its places only; empty if it must be judged. */
+    /** Returns the counts of a batch that has been written, or empty if it must be processed. */
     String counts(int batch) throws IOException {
         String done = read(done(batch));
         return done.isEmpty() ? read(new Path(work(batch), COUNTS)) : done;
     }
 
-    /** Where Spark writes a batch; what is there is of no use unless it has counts. */
+    /** Returns the folder to which Spark writes a batch. Its content is valid only once the batch has counts. */
     Path work(int batch) {
         return new Path(folder, "_parasift/work/" + batch);
     }
@@ -149,10 +149,10 @@ final class CorpusOutput {
     }
 
     /**
-     * A batch is written: its files take their places. May be repeated.
+     * Moves the files of a written batch to their final names. Idempotent.
      *
-     * @param prefix of their numbers
-     * @param first the number of the first
+     * @param prefix the text before each file's number
+     * @param first the number of the first file
      */
     void place(int batch, String prefix, int first, String counts) throws IOException {
         Path work = work(batch);
@@ -237,7 +237,7 @@ final class CorpusOutput {
         write(file, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Writes a file that is there as a whole or not at all. */
+    /** Writes a file atomically. */
     private void write(Path file, byte[] bytes) throws IOException {
         Path whole = new Path(file.getParent(), "_new_" + file.getName());
         try (OutputStream out = files.create(whole, true)) {
@@ -246,7 +246,7 @@ final class CorpusOutput {
         rename(whole, file);
     }
 
-    /** Where a run ended half-way, the target may be there, and not every storage replaces it. */
+    /** The target may exist after an interrupted run, and not every file system replaces it. */
     private void rename(Path from, Path to) throws IOException {
         files.delete(to, false);
         if (!files.rename(from, to)) {

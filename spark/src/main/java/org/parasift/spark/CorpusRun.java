@@ -29,9 +29,9 @@ import org.parasift.features.LineMemory;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 
-/** Judges a corpus batch by batch, from the driver. */
+/** Classifies a corpus batch by batch, from the driver. */
 final class CorpusRun {
-    /** So many slices a core are in a batch: few enough that little is lost, enough that few jobs are needed. */
+    /** The slices per core in a batch. Fewer lose less work on interruption, and more need fewer jobs. */
     private static final int SLICES_A_CORE = 8;
 
     private static final String PLAN = "parasift spark 2";
@@ -46,10 +46,10 @@ final class CorpusRun {
     private final Folders folders;
 
     /**
-     * A run.
+     * Creates a run.
      *
      * @param format {@code parquet} or {@code json}
-     * @param folders of the files
+     * @param folders the folders of the files
      */
     CorpusRun(
             SparkSession spark,
@@ -69,11 +69,11 @@ final class CorpusRun {
     }
 
     /**
-     * Judges all files, but for what an interrupted run has done.
+     * Classifies all files, skipping batches that an interrupted run finished.
      *
-     * @param size of a slice, in bytes
-     * @param siteMemory whether lines that recur on a site are counted first, and speak against themselves
-     * @param command what must be the same for that: inputs, options and model, on one line
+     * @param size the slice size in bytes
+     * @param siteMemory whether to first find the lines that recur on each site, as evidence of spam
+     * @param command the inputs, options and model on one line, which must match to resume
      */
     TaskReport run(List<CorpusFile> files, long size, boolean siteMemory, String command) throws IOException {
         boolean parquet = CorpusFile.areParquet(files, context.hadoopConfiguration());
@@ -116,7 +116,7 @@ final class CorpusRun {
         }
     }
 
-    /** The model with a memory of the lines that recur on the sites of the corpus; an interrupted run has left it. */
+    /** Returns the model with the corpus's recurring lines, reusing that of an interrupted run. */
     private Model remembering(List<Slice> slices, StructType columns, @Nullable ParquetCorpus tables)
             throws IOException {
         Optional<Model> left = output.model();
@@ -140,7 +140,7 @@ final class CorpusRun {
         return spark.sparkContext().collectionAccumulator("reports");
     }
 
-    /** What the run is: a heading, the command, the number of slices a batch, and the columns that come in. */
+    /** Describes the run: a heading, the command, the slices per batch and the input columns. */
     private String[] plan(String command, List<Slice> slices, @Nullable ParquetCorpus tables) throws IOException {
         String[] old = output.plan().split("\n", -1);
         if (old.length > 1) {
@@ -185,7 +185,7 @@ final class CorpusRun {
         return format.equals("json") ? "text" : format;
     }
 
-    /** The records of files that are read as on the command line. */
+    /** Reads records with the command line's readers. */
     private Dataset<Row> rows(List<Slice> slices, StructType members, CollectionAccumulator<TaskReport> reports) {
         Dataset<Row> records = spark.createDataFrame(
                 context.parallelize(slices, slices.size()).flatMap(new RecordRows(reader, model, reports)),
@@ -202,7 +202,7 @@ final class CorpusRun {
                 .toDF(ArticleJudge.besides(members).fieldNames());
     }
 
-    /** The columns that members of JSON objects and those of tables need. All objects are read for it, and one row a table. */
+    /** Infers the columns of JSON objects and tables. Reads all objects, and one row of each table. */
     private StructType members(List<Slice> slices) {
         JavaRDD<String> members = context.parallelize(slices, slices.size()).flatMap(new Members(reader));
         StructType found = typesOfLines(slices).orElseGet(() -> {
@@ -217,12 +217,12 @@ final class CorpusRun {
         return others;
     }
 
-    /** What Spark's own reader finds, which is faster, where files have been cut at lines and each line is an object. */
+    /** Uses Spark's faster schema inference, for files that were split at lines with one object each. */
     private Optional<StructType> typesOfLines(List<Slice> slices) {
         if (!slices.stream().allMatch(Slice::isPart)) {
             return Optional.empty();
         }
-        // A longer line is a bad record, and may be longer than memory has room for.
+        // A longer line is a failed record, and may not fit in memory.
         StructType found = spark.read()
                 .option(LineRecordReader.MAX_LINE_LENGTH, options.largestRecord())
                 .json(files(slices))

@@ -15,11 +15,11 @@ import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the folders of Parquet files tell: which of several files of one name it is, and columns, as {@code site=cnn} does.
- * Spark's own reader leaves out files that lie beside such folders.
+ * Derives file names and partition columns, such as {@code site=cnn}, from the folders of Parquet files. Spark's own reader would
+ * skip files next to partition folders.
  *
- * @param above the folder that all inputs lie in, or the only input; ends with a slash
- * @param columns those that at least one folder below it names
+ * @param above the common folder of all inputs, or the only input; ends with a slash
+ * @param columns the partition columns named by any folder below it
  */
 record Folders(String above, ArrayList<String> columns) implements Serializable {
     /** The folders of a corpus. */
@@ -56,13 +56,13 @@ record Folders(String above, ArrayList<String> columns) implements Serializable 
         return all;
     }
 
-    /** A file's path below the inputs, of its address as Spark gives it. */
+    /** Returns a file's relative path, given its URI as Spark reports it. */
     Column path(Column address) {
         UDF1<String, String> path = this::path;
         return functions.udf(path, DataTypes.StringType).apply(address);
     }
 
-    /** What a file's folders say about a column; null if nothing. */
+    /** Returns a file's value for a partition column, or null. */
     Column value(Column address, String column) {
         UDF1<String, String> value = file -> value(path(file), column);
         return functions.udf(value, DataTypes.StringType).apply(address);
@@ -72,7 +72,7 @@ record Folders(String above, ArrayList<String> columns) implements Serializable 
         return below(CorpusFile.name(new Path(URI.create(address))));
     }
 
-    /** A file's path below the inputs, of its whole name. */
+    /** Returns a file's relative path, given its full name. */
     String below(String name) {
         return name.startsWith(above) ? name.substring(above.length()) : name;
     }

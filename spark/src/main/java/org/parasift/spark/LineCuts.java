@@ -19,13 +19,13 @@ import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.api.java.function.Function;
 
 /**
- * Finds where a large file can be cut into slices: at the beginning of a line that is a whole JSON object, if the first line is
- * one, too. Other files are read by one task each, for a table or an array cannot be read from the middle.
+ * Finds where a large file can be split: at the start of a line that is a complete JSON object, provided that the first line is one
+ * too. Other files are read by one task each, because a table or array cannot be read from the middle.
  */
 final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     private static final long serialVersionUID = 1;
 
-    /** A longer line is none to cut before. */
+    /** Files are never split before a longer line. */
     private static final int LONGEST = 1 << 22;
 
     private static final int MOST_TASKS = 10_000;
@@ -38,15 +38,15 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
         this.reader = reader;
     }
 
-    /** Bytes of a file. */
+    /** A byte range of a file. */
     @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
     record Stretch(String file, long from, long to) implements Serializable {}
 
     /**
-     * What stands in a stretch.
+     * The result of scanning a range.
      *
-     * @param start where the first line begins that begins in it; -1 if there is none, or it is no whole object
-     * @param lines how many lines end in it
+     * @param start the offset of the first line that starts in it; -1 if there is none or it is not a complete object
+     * @param lines the number of lines that end in it
      */
     @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
     record Found(long start, long lines) implements Serializable {}
@@ -116,7 +116,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     public Found call(Stretch stretch) throws IOException {
         long start = stretch.from == 0 ? 0 : -1;
         long lines = 0;
-        // The byte before tells whether a line begins with the stretch.
+        // The preceding byte shows whether the range starts a line.
         long at = Math.max(0, stretch.from - 1);
         try (InputStream in = reader.open(Slice.part(stretch.file, at, stretch.to, 1))) {
             byte[] buffer = new byte[1 << 16];
@@ -133,7 +133,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
         return new Found(start >= 0 && start < stretch.to && isObject(stretch.file, start) ? start : -1, lines);
     }
 
-    /** Whether a line is a whole object. */
+    /** Returns whether a line is a complete object. */
     private boolean isObject(String file, long start) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
         try (InputStream in = reader.open(Slice.part(file, start, start + LONGEST, 1))) {

@@ -12,7 +12,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 
-/** The JSON objects of a slice, to find out the types of their members; of a table the first row, since all are texts. */
+/** Yields the JSON objects of a slice for schema inference. A table yields only its first row, since all values are strings. */
 final class Members implements FlatMapFunction<Slice, String> {
     private static final long serialVersionUID = 1;
 

@@ -20,20 +20,20 @@ import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The columns of files in which they differ, whatever the order of the files. A column has the type that most of its values have,
- * or one that holds all of them if they are numbers.
+ * Merges the schemas of Parquet files, independently of their order. A column gets the type of most of its values, or a numeric type
+ * that holds all of them.
  */
 final class ParquetColumns {
     private ParquetColumns() {}
 
     /**
-     * Files with the same columns.
+     * A group of files with the same columns.
      *
-     * @param values how many each column holds, without nulls
+     * @param values the number of non-null values in each column
      * @param large see {@link ParquetFooter}
      */
     record Kind(StructType columns, List<Long> values, Set<String> large) {
-        /** The same with one more file. */
+        /** Returns a copy that includes one more file. */
         Kind with(ParquetFooter file) {
             Set<String> all = new TreeSet<>(large);
             all.addAll(file.large());
@@ -50,7 +50,7 @@ final class ParquetColumns {
         }
     }
 
-    /** The columns of all files; those of the files with most values come first. */
+    /** Returns the columns of all files, starting with the files that have the most values. */
     static StructType of(List<Kind> kinds) {
         Map<String, Map<DataType, Long>> types = new LinkedHashMap<>();
         kinds.stream()
@@ -84,7 +84,7 @@ final class ParquetColumns {
         return common;
     }
 
-    /** The columns as a file of a kind is to be read: all of them, but with its own types where they do not fit. */
+    /** Returns the schema for reading a group: all columns, with the group's own types where they are incompatible. */
     static StructType read(StructType all, StructType own) {
         StructType read = new StructType();
         List<String> names = List.of(own.fieldNames());
@@ -98,7 +98,7 @@ final class ParquetColumns {
         return read;
     }
 
-    /** A value as a column of another type holds it; null if that cannot hold it. */
+    /** Converts a value to another column type, or returns null if it does not fit. */
     static @Nullable Object as(DataType type, Object value) {
         if (!(value instanceof Number number) || value instanceof BigDecimal) {
             return null;
@@ -116,14 +116,14 @@ final class ParquetColumns {
         return type instanceof NumericType && !(type instanceof DecimalType);
     }
 
-    /** A type for both sorts of numbers: one for fractions, unless there are whole numbers that it would alter. */
+    /** Returns a common numeric type: a floating-point one, unless that would alter some integers. */
     private static DataType wider(DataType one, DataType other, boolean large) {
         boolean fractions =
                 List.of(one, other).stream().anyMatch(type -> type instanceof DoubleType || type instanceof FloatType);
         return one.equals(other) ? one : fractions && !large ? DataTypes.DoubleType : DataTypes.LongType;
     }
 
-    /** What Spark makes of two types, such as objects with different members; empty if they have nothing in common. */
+    /** Merges two types as Spark does, such as structs with different fields; empty if they are incompatible. */
     private static Optional<DataType> merged(DataType one, DataType other) {
         try {
             StructType both = new StructType().add("both", one).merge(new StructType().add("both", other), true);

@@ -30,9 +30,9 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 
-/** Parquet files as one table, though their columns may differ and some may be damaged. Thread-safe. */
+/** Reads Parquet files as one table, even if their columns differ or some are damaged. Thread-safe. */
 final class ParquetCorpus {
-    /** The end of a file is read so fast that more tasks would bring nothing. */
+    /** Footers are read so quickly that more tasks would not help. */
     private static final int MOST_TASKS = 64;
 
     /** Bounds the footers that the driver holds at once. */
@@ -43,14 +43,14 @@ final class ParquetCorpus {
     private final Folders folders;
     /** The columns of each file. */
     private final Map<String, StructType> own = new HashMap<>();
-    /** Why the others cannot be read, and some of those not to their end. */
+    /** The error of each file that is wholly or partly unreadable. */
     private final Map<String, String> damaged = new ConcurrentHashMap<>();
 
     private final StructType columns;
     private final Notices notices = new Notices();
 
     /**
-     * Reads the end of each file, which tells its columns.
+     * Reads the columns of each file from its footer.
      *
      * @throws InputException if no file can be read
      */
@@ -116,9 +116,8 @@ final class ParquetCorpus {
     }
 
     /**
-     * Does something with what the files hold. If one proves to be damaged inside, the same is done again with the rows before the
-     * damage. Spark's option {@code ignoreCorruptFiles} alone would not tell what is left out, nor try again where the storage was
-     * busy.
+     * Runs an action on the files. If one proves to be damaged, the action is repeated with the rows before the damage. Spark's
+     * {@code ignoreCorruptFiles} alone would neither report skipped rows nor retry transient errors.
      */
     <T> T reading(Supplier<T> job) {
         while (true) {
@@ -134,14 +133,14 @@ final class ParquetCorpus {
                 long whole =
                         readable(List.of(name), own.get(file), true).toJavaRDD().count();
                 if (whole == all) {
-                    throw e; // it can be read now: what failed was not the file
+                    throw e; // readable now, so the failure was transient
                 }
                 damaged.put(file, file + ": a damaged Parquet file (" + whole + " of " + all + " rows can be read)");
             }
         }
     }
 
-    /** The file that Spark could not read; empty if something else is wrong. */
+    /** Returns the file that Spark could not read, or empty for any other error. */
     private static String unreadable(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof SparkThrowable known && "FAILED_READ_FILE.NO_HINT".equals(known.getCondition())) {
@@ -153,7 +152,7 @@ final class ParquetCorpus {
     }
 
     /**
-     * The rows of some files with their verdicts.
+     * Returns the rows of some files with their predictions.
      *
      * @param all the columns of the whole corpus
      */
@@ -231,7 +230,7 @@ final class ParquetCorpus {
         return slices.stream().flatMap(slice -> slice.files().stream()).distinct();
     }
 
-    /** The rows of files with the same types together, with their file and their number in it. */
+    /** Reads files with equal types together, adding each row's file and row number. */
     private Map<StructType, Dataset<Row>> tables(List<Slice> slices, StructType all) {
         Map<StructType, StructType> types = new HashMap<>();
         Map<StructType, List<String>> together = new LinkedHashMap<>();

@@ -27,14 +27,14 @@ import org.apache.parquet.schema.MessageType;
 import org.apache.parquet.schema.Type;
 
 /**
- * What the end of a Parquet file tells.
+ * The metadata in a Parquet file's footer.
  *
- * @param file its address
- * @param columns tells files apart whose columns differ in name, order or type
- * @param values how many values each column holds, without nulls
- * @param large the columns with whole numbers that no {@code double} may hold
+ * @param file the file's URI
+ * @param columns a key that differs if column names, order or types differ
+ * @param values the number of non-null values in each column
+ * @param large the columns with integers that a {@code double} may not represent
  * @param nanos the columns of nanosecond timestamps, and whether each is in UTC
- * @param wrong why the file cannot be read; empty if it can
+ * @param wrong the error if the file is unreadable, or an empty string
  */
 @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
 record ParquetFooter(
@@ -45,10 +45,10 @@ record ParquetFooter(
         TreeMap<String, Boolean> nanos,
         String wrong)
         implements Serializable {
-    /** All whole numbers up to here are a {@code double}, too. */
+    /** A {@code double} represents all integers up to this value. */
     private static final long LARGE = 1L << 53;
 
-    /** Where Spark keeps the types that Parquet does not know. */
+    /** The metadata key under which Spark stores its own schema. */
     private static final String TYPES_OF_SPARK = "org.apache.spark.sql.parquet.row.metadata";
 
     static ParquetFooter of(String file, Path path, Configuration configuration) throws IOException {
@@ -97,7 +97,7 @@ record ParquetFooter(
         return column.getValueCount() - (known ? statistics.getNumNulls() : 0);
     }
 
-    /** Of a file that cannot be read. */
+    /** Creates the footer of an unreadable file. */
     static ParquetFooter damaged(String file, Exception reason) {
         return failed(file, "an incomplete Parquet file (" + reason.getMessage() + ")");
     }

@@ -27,8 +27,8 @@ import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Judges rows that Spark has read, each a text of its own. Columns are recognised as those of a table are, and values read as in
- * one; an array of strings is a text with a paragraph an element.
+ * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table; an array of
+ * strings is a text with one paragraph per element.
  */
 final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     private static final long serialVersionUID = 1;
@@ -42,17 +42,17 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     private final String[] names;
     private final int text;
     private final int id;
-    /** The columns that stay as they are. */
+    /** The columns that pass through unchanged. */
     private final int[] others;
 
     private final StructType result;
 
     /**
-     * For rows with these columns, then the file and the number of the row in it, from 0.
+     * Prepares for rows with these columns, followed by the file and the zero-based row number.
      *
-     * @param columns as they are to come out
-     * @param types the same columns as they are in the files
-     * @throws org.parasift.train.io.MalformedDataException if none of them holds the text
+     * @param columns the columns with their output types
+     * @param types the same columns with their types in the files
+     * @throws org.parasift.train.io.MalformedDataException if there is no text column
      */
     ParquetRows(
             StructType columns,
@@ -81,7 +81,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         return options.ofRecords("Parquet", true);
     }
 
-    /** The columns of the rows that come out. */
+    /** Returns the output schema. */
     StructType result() {
         return result;
     }
@@ -143,14 +143,14 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         return members;
     }
 
-    /** A value as its column is to hold it; null if it is null, or of a type that the column cannot hold. */
+    /** Converts a value to its column's type. Returns null if it is null or does not fit. */
     private @Nullable Object value(Row row, int column) {
         Object value = row.get(column);
         DataType type = columns.apply(column).dataType();
         return value == null || type.equals(types.apply(column).dataType()) ? value : ParquetColumns.as(type, value);
     }
 
-    /** Which value has no place in its column; empty if all have one. The text and the id have columns of ours. */
+    /** Describes a value that does not fit its column, or returns an empty string. The text and id have their own output columns. */
     private String misfit(Row row) {
         for (int i : others) {
             if (i != text && i != id && !row.isNullAt(i) && value(row, i) == null) {
@@ -165,7 +165,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
                 + types.apply(column).dataType().simpleString();
     }
 
-    /** What a file is called where it has to name a record. */
+    /** Returns the file name used in record ids. */
     static String idOf(String file) {
         return file.replaceFirst("\\.parquet$", "");
     }

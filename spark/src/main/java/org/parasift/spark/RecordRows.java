@@ -17,7 +17,7 @@ import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.TableRow;
 
-/** Makes a row of every record of a slice: what it is called, its text, its other members as JSON, and the verdicts. */
+/** Converts each record of a slice to a row: its id, text, other members as JSON, and predictions. */
 final class RecordRows implements FlatMapFunction<Slice, Row> {
     private static final long serialVersionUID = 1;
 
@@ -67,7 +67,7 @@ final class RecordRows implements FlatMapFunction<Slice, Row> {
         };
     }
 
-    /** The object that a record is; null if it is none. Of one that has failed what its bytes still tell. */
+    /** Returns a record's JSON object, or null. For a failed record, it is recovered from the bytes if possible. */
     static @Nullable String members(Document document) {
         if (document instanceof Document.Text text) {
             Document.Origin origin = text.origin();
@@ -84,7 +84,7 @@ final class RecordRows implements FlatMapFunction<Slice, Row> {
         return line.startsWith("{") ? line : null;
     }
 
-    /** Spark's parser does without what ours allows: a comma behind the last member. */
+    /** Removes trailing commas, which Parasift's parser accepts and Spark's does not. */
     private static String strict(JsonObject object) {
         String line = object.line();
         for (int at = line.indexOf(','); at >= 0; at = line.indexOf(',', at + 1)) {

@@ -21,17 +21,17 @@ import org.parasift.train.adapt.StoryLines;
 import org.parasift.train.corpus.InputException;
 
 /**
- * Counts in how many stories of a site each line stands. All are known by their hashes, and nothing depends on the order of the
- * records or on how they are spread over the tasks.
+ * Counts the stories of a site in which each line appears. Lines and stories are hashed, and the result does not depend on record
+ * order or partitioning.
  */
 abstract class SiteLines<T> implements Iterator<Row> {
-    /** The columns of what is counted. */
+    /** The schema of the counted rows. */
     static final StructType COLUMNS = new StructType()
             .add("site", DataTypes.LongType)
             .add("story", DataTypes.LongType)
             .add("line", DataTypes.LongType);
 
-    /** Those that stand in most articles; so many take 32 MB in the model. */
+    /** The number of most frequent lines that are kept, which take 32 MB in the model. */
     private static final int MOST = 2_000_000;
 
     private final Iterator<T> records;
@@ -39,7 +39,7 @@ abstract class SiteLines<T> implements Iterator<Row> {
     private final Page page = new Page();
     private final ArrayDeque<Row> ahead = new ArrayDeque<>();
 
-    /** The lines as a model is to know them. */
+    /** Returns the lines in the form that a model stores. */
     SiteLines(Iterator<T> records, Model model) {
         this.records = records;
         this.tokenizer = Tokenizer.with(model.recipe().tailorings());
@@ -70,9 +70,9 @@ abstract class SiteLines<T> implements Iterator<Row> {
     }
 
     /**
-     * Refuses a model whose verdicts no memory of lines would change.
+     * Refuses a model whose predictions do not depend on recurring lines.
      *
-     * @throws InputException if it is one
+     * @throws InputException for such a model
      */
     static void requireUse(Model model) {
         if (model.link() != Link.EITHER && !hasLearned(model)) {
@@ -84,7 +84,10 @@ abstract class SiteLines<T> implements Iterator<Row> {
         }
     }
 
-    /** Whether its trees know counts over all sites; else {@link Model} adds what a line says that recurs on its own site. */
+    /**
+     * Returns whether the trees use counts across all sites. Otherwise {@link Model} adjusts the score of lines that recur on their
+     * own site.
+     */
     private static boolean hasLearned(Model model) {
         return model.recipe().families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
     }

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * What one task reads and one file of the output holds: some files, or a part of one.
+ * The input of one task and one output file: several files, or part of one.
  *
- * @param files their addresses
+ * @param files their URIs
  * @param from the first byte; 0 for whole files
- * @param to behind the last byte; {@link Long#MAX_VALUE} for whole files
- * @param firstLine the number of the line that begins at {@code from}, counted from 1; 0 for whole files
+ * @param to the end offset, exclusive; {@link Long#MAX_VALUE} for whole files
+ * @param firstLine the number of the line at {@code from}, counted from 1; 0 for whole files
  */
 @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
 record Slice(ArrayList<String> files, long from, long to, long firstLine) implements Serializable {
-    /** Small files share a slice up to so many bytes. */
+    /** Small files share a slice up to this many bytes. */
     private static final long LARGEST = 64L << 20;
 
-    /** Even a small corpus is cut into so many slices, so that several cores have work. */
+    /** Even a small corpus gets this many slices, so that several cores have work. */
     private static final int LEAST = 16;
 
     private static final long SMALLEST = 1 << 20;
@@ -28,17 +28,17 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     /** Opening a file takes time however small it is. */
     private static final int MOST_FILES = 1000;
 
-    /** How many bytes a slice of a corpus should have. It depends on nothing else, so that the output doesn't. */
+    /** Returns the slice size for a corpus. It does not depend on the cluster, so neither does the output. */
     static long size(List<CorpusFile> files) {
         long all = files.stream().mapToLong(CorpusFile::length).sum();
         return Math.max(SMALLEST, Math.min(LARGEST, all / LEAST));
     }
 
     /**
-     * Cuts a corpus into slices, in the order of its files.
+     * Splits a corpus into slices, in file order.
      *
-     * @param size in bytes
-     * @param cut gives the slices of a file that is larger than one
+     * @param size the slice size in bytes
+     * @param cut splits a file that is larger than a slice
      */
     static List<Slice> of(List<CorpusFile> files, long size, Function<CorpusFile, List<Slice>> cut) {
         List<Slice> slices = new ArrayList<>();
@@ -73,7 +73,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
         return new Slice(new ArrayList<>(List.of(file)), from, to, firstLine);
     }
 
-    /** The same of one of its files. */
+    /** Returns this slice restricted to one of its files. */
     Slice only(String file) {
         return new Slice(new ArrayList<>(List.of(file)), from, to, firstLine);
     }

@@ -19,24 +19,24 @@ import org.apache.spark.util.TaskCompletionListener;
 import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
 
-/** Opens slices on an executor, by the readers of the command line. */
+/** Opens slices on an executor with the command line's readers. */
 final class SliceReader implements Serializable {
     private static final long serialVersionUID = 1;
 
-    /** On this machine a task is tried once, unless the second number says otherwise. */
+    /** A local master tries each task once, unless its second number says otherwise. */
     private static final Pattern LOCAL = Pattern.compile("local(?:\\[[^,]+(?:,\\s*([0-9]+)\\s*)?])?");
 
     private final Broadcast<SerializableConfiguration> configuration;
     private final ReadOptions options;
     private final String above;
 
-    /** How often a task is tried. */
+    /** The number of attempts per task. */
     private final int attempts;
 
     /**
-     * Opens files as some options say.
+     * Creates a reader with the given options.
      *
-     * @param above the folder that all of them lie in; ends with a slash
+     * @param above the common folder of all files; ends with a slash
      */
     SliceReader(SparkContext context, ReadOptions options, String above) {
         this.above = above;
@@ -49,7 +49,7 @@ final class SliceReader implements Serializable {
                 : local.group(1) == null ? 1 : Integer.parseInt(local.group(1));
     }
 
-    /** The records of a slice, one at a time in memory. They are closed when the task ends. */
+    /** Streams the records of a slice. They are closed when the task ends. */
     Documents records(Slice slice) {
         Documents documents =
                 Documents.of(slice.files(), above, options.fromLine(slice.firstLine()), name -> open(name, slice));
@@ -66,7 +66,7 @@ final class SliceReader implements Serializable {
         }
     }
 
-    /** What the end of a Parquet file tells. One that cannot be read is tried again, as {@link #open} does. */
+    /** Reads a Parquet footer, retrying errors as {@link #open} does. */
     ParquetFooter footer(String file) throws IOException {
         try {
             return ParquetFooter.of(file, path(file), configuration.value().value());
@@ -87,19 +87,19 @@ final class SliceReader implements Serializable {
         return open(slice.files().get(0), slice);
     }
 
-    /** The address of a file, of a local one too, whatever Hadoop takes for the usual file system. */
+    /** Returns a file's URI, even for a local file when Hadoop has another default file system. */
     static Path path(String name) {
         return name.startsWith("/") ? new Path("file", null, name) : new Path(name);
     }
 
-    /** The same as Spark wants it: as a pattern, in which a backslash makes a character stand for itself. */
+    /** Returns the URI as a Spark glob pattern, with special characters escaped. */
     static String pattern(String name) {
         return path(name.replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0")).toString();
     }
 
     /**
-     * A file from where a slice begins to where it ends. What cannot be read is a bad record, but not before the task has been
-     * tried again: the storage may have been busy.
+     * Streams a slice's range of a file. A read error becomes a failed record only on the task's last attempt, because it may be
+     * transient.
      */
     private InputStream open(String name, Slice slice) throws IOException {
         boolean last = isLastAttempt();
@@ -123,7 +123,7 @@ final class SliceReader implements Serializable {
         }
     }
 
-    /** Documents make a record of the exception that they know, and leave the other one to Spark. */
+    /** Documents turns an IOException into a failed record; an unchecked one makes Spark retry the task. */
     private static IOException failed(IOException e, boolean last) {
         if (!last) {
             throw new IllegalStateException(e);

@@ -1,10 +1,10 @@
 package org.parasift.spark;
 
-/** Halves of surrogate pairs, which no column of Spark can hold: it stores UTF-8. */
+/** Detects unpaired surrogates, which Spark's UTF-8 columns cannot hold. */
 final class Surrogates {
     private Surrogates() {}
 
-    /** What is wrong with a text that has one without its other half; else empty. */
+    /** Describes an unpaired surrogate in a text, or returns an empty string. */
     static String wrong(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {

@@ -6,25 +6,25 @@ import java.util.TreeMap;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Notices;
 
-/** What a task has to say of the records that it has read. Owned by one thread. */
+/** The counts and messages for the records that a task has read. Not thread-safe. */
 final class TaskReport implements Serializable {
     private static final long serialVersionUID = 1;
     private static final int REASONS = 3;
 
     final TreeMap<String, Long> failed = new TreeMap<>();
-    /** Of the first that failed. */
+    /** Messages for the first failures. */
     final ArrayList<String> reasons = new ArrayList<>();
 
     final Notices notices = new Notices();
     long records;
     long replaced;
 
-    /** One more record. */
+    /** Counts a record. */
     void add() {
         records++;
     }
 
-    /** The last record has failed. */
+    /** Marks the last record as failed. */
     void fail(String reason) {
         failed.merge(IoMessages.cause(reason), 1L, Long::sum);
         if (reasons.size() < REASONS) {
@@ -32,7 +32,7 @@ final class TaskReport implements Serializable {
         }
     }
 
-    /** What another task has to say, too. */
+    /** Merges the report of another task. */
     void add(TaskReport other) {
         other.failed.forEach((cause, count) -> failed.merge(cause, count, Long::sum));
         other.reasons.stream().limit(REASONS - reasons.size()).forEach(reasons::add);
@@ -49,7 +49,7 @@ final class TaskReport implements Serializable {
         return text.toString();
     }
 
-    /** What {@link #counts} has written; nothing of an empty text. */
+    /** Parses the output of {@link #counts}; an empty text gives an empty report. */
     static TaskReport ofCounts(String text) {
         TaskReport report = new TaskReport();
         String[] lines = text.split("\n", -1);

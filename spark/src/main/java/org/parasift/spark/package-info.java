@@ -1,7 +1,7 @@
 /**
- * Parasift on Apache Spark. {@link org.parasift.spark.ClassifyCorpus} judges a corpus from files to files,
- * {@link org.parasift.spark.SqlFunctions} and {@link org.parasift.spark.ParagraphTransformer} judge columns of a
- * {@code Dataset}. All of them judge an article as {@code ArticleJudge} does.
+ * Parasift on Apache Spark. {@link org.parasift.spark.ClassifyCorpus} classifies a corpus of files, and
+ * {@link org.parasift.spark.SqlFunctions} and {@link org.parasift.spark.ParagraphTransformer} classify columns of a {@code Dataset}.
+ * All use {@code ArticleJudge}.
  */
 @NullMarked
 package org.parasift.spark;

@@ -15,22 +15,21 @@ import org.parasift.train.fit.IsotonicRegression;
 import org.parasift.train.fit.PlattScaling;
 
 /**
- * The best way to correct a model's probabilities, chosen by log loss on held-out folds. All rows come from models that have not seen
- * them; a calibration is judged on each fold by what the other folds teach, so the choice, and the scores of the corrected
- * predictions, are of rows that neither the model nor the calibration has seen. The least log loss wins, the probabilities
- * as they are included. What the model gets is fitted to the rows of all folds.
+ * Selects the calibration with the lowest log loss on held-out folds; no calibration is also a candidate. Each fold is calibrated
+ * with a curve fitted to the others, so the choice and the scores rest on rows that neither the model nor the curve has seen. The
+ * final curve is fitted to all folds.
  *
- * <p>Two labels have one curve. More have a curve each, one label against the rest, then shares of their sum
+ * <p>Two labels share one curve. With more, each has a one-vs-rest curve and the results are normalized
  * ({@link Calibration.PerLabel}).
  *
- * @param method the winner
- * @param calibration for the model
- * @param folds the predictions, each fold corrected by what the others teach
- * @param reason why, for people
+ * @param method the selected method
+ * @param calibration the calibration for the model
+ * @param folds the predictions, each fold calibrated on the others
+ * @param reason a readable explanation
  */
 record CalibrationChoice(
         CalibrationMethod method, Calibration calibration, List<List<Prediction>> folds, String reason) {
-    /** With fewer rows of a label, or of the others, a slope is a guess. */
+    /** A slope is unreliable with fewer rows on either side of a label. */
     private static final int FEWEST_FOR_PLATT = 20;
 
     /** Below a thousand rows isotonic regression overfits: Niculescu-Mizil and Caruana, Predicting good probabilities (2005). */
@@ -38,7 +37,7 @@ record CalibrationChoice(
 
     private static final int FEWEST_FOR_ISOTONIC = 100;
 
-    /** Probabilities are held this far from 0 and 1 when logarithms are taken. */
+    /** Probabilities are clipped to this distance from 0 and 1 before taking logarithms. */
     private static final double CERTAIN = 1e-9;
 
     CalibrationChoice {
@@ -46,12 +45,12 @@ record CalibrationChoice(
     }
 
     /**
-     * Chooses.
+     * Selects a calibration.
      *
-     * @param heldOut of each fold what a model says that was fitted on the others
-     * @param labels in the order of the probabilities
-     * @param wanted one of the methods, which must be possible to be used, or the best
-     * @param constant whether a fold had no model, all rows of a label being in it
+     * @param heldOut the out-of-fold predictions of each fold
+     * @param labels the labels, in the order of the probabilities
+     * @param wanted a method, which is used if the data allows it, or automatic selection
+     * @param constant whether a fold had no model because it held all rows of a label
      */
     static CalibrationChoice of(
             List<List<Prediction>> heldOut, List<String> labels, CalibrationMethod wanted, boolean constant) {
@@ -95,7 +94,7 @@ record CalibrationChoice(
         return new CalibrationChoice(CalibrationMethod.NONE, Calibration.NONE, heldOut, reason);
     }
 
-    /** One line: the method and why. */
+    /** Describes the method and the reason in one line. */
     String text() {
         return method.text() + ": " + reason;
     }
@@ -111,7 +110,7 @@ record CalibrationChoice(
                 .orElse(0);
     }
 
-    /** Each fold corrected by what the others teach; empty if some do not teach anything. */
+    /** Calibrates each fold on the others; empty if any curve cannot be fitted. */
     private static Optional<List<List<Prediction>>> crossFitted(
             List<List<Prediction>> folds, List<String> labels, CalibrationMethod method) {
         List<List<Prediction>> corrected = new ArrayList<>();
@@ -172,7 +171,7 @@ record CalibrationChoice(
         try {
             return Optional.of(PlattScaling.fit(margin, truth));
         } catch (IllegalArgumentException falling) {
-            return Optional.empty(); // where scores tell nothing of the label, no line rises
+            return Optional.empty(); // no increasing curve fits scores that are unrelated to the label
         }
     }
 

@@ -2,18 +2,18 @@ package org.parasift.train;
 
 import java.util.Locale;
 
-/** How probabilities are corrected after training. */
+/** The methods of probability calibration. */
 public enum CalibrationMethod {
-    /** Whichever of the others has the least log loss on held-out folds. */
+    /** Selects the method with the lowest log loss on held-out folds. */
     AUTO,
-    /** Not at all: as the trainer gives them. */
+    /** Keeps the trainer's probabilities. */
     NONE,
     /** A logistic curve for each label ({@link org.parasift.train.fit.PlattScaling}). */
     PLATT,
-    /** A rising curve of straight lines for each label ({@link org.parasift.train.fit.IsotonicRegression}). */
+    /** A piecewise linear, increasing curve for each label ({@link org.parasift.train.fit.IsotonicRegression}). */
     ISOTONIC;
 
-    /** As it stands in manifests and options: {@code platt}. */
+    /** Returns the name used in manifests and options, such as {@code platt}. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -17,11 +17,10 @@ import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
 
 /**
- * The best of several settings by cross-validation: every candidate is scored on the same folds, by models that have not seen
- * them, and the one with the most right answers wins, the one named first if several have as many. Nothing but the training data
- * is looked at.
+ * Selects among several settings by cross-validation on the training data. All candidates are scored on the same folds. The most
+ * accurate wins, or the first in a tie.
  *
- * @param tried all candidates with their scores, in the order in which they were named
+ * @param tried all candidates with their scores, in the order given
  * @param best the winner
  */
 public record Choice(List<Tried> tried, Candidate best) {
@@ -32,20 +31,20 @@ public record Choice(List<Tried> tried, Candidate best) {
     /**
      * Settings to try.
      *
-     * @param recipe what is extracted; if empty the usual recipe for the data
-     * @param name of the recipe, as the user calls it
+     * @param recipe the features; if empty, the default for the data
+     * @param name the recipe's name as the user gave it
      */
     public record Candidate(TrainerSpec trainer, Optional<FeatureRecipe> recipe, String name) {}
 
-    /** A candidate's scores on held-out folds: the share of right answers, and the mean F1 of the labels. */
+    /** A candidate's accuracy and macro F1 on held-out folds. */
     public record Tried(Candidate candidate, double accuracy, double macroF1) {}
 
     /**
-     * Tries all candidates.
+     * Cross-validates all candidates.
      *
-     * @param data read as the settings say
-     * @param settings in which trainer and recipe are replaced
-     * @param candidates at least one
+     * @param data the labelled data
+     * @param settings the settings, whose trainer and recipe are replaced
+     * @param candidates at least one candidate
      */
     public static Choice of(
             Corpus data, TrainRun.Settings settings, List<Candidate> candidates, TrainRun.Progress progress) {

@@ -72,7 +72,7 @@ record OutOfFold(
     private HeldOut heldOut(int fold) {
         List<Example> train = split.train(fold);
         if (hasOneLabel(fold)) {
-            // All rows of a label are held out together: nothing to learn, so the one label left is the answer.
+            // This fold holds all rows of a label, so the remaining label is predicted.
             String only = train.isEmpty() ? labels.get(0) : train.get(0).label();
             List<Double> certain =
                     labels.stream().map(label -> label.equals(only) ? 1.0 : 0.0).toList();

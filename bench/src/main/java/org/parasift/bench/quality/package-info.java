@@ -1,7 +1,7 @@
 /**
- * Measures how right the news model is. Start with {@link org.parasift.bench.quality.QualityRun}, which trains the models of a
- * cross-validation and writes the tables. {@code ValidationResults} holds the predictions, {@code TestSplices} makes test articles
- * with known foreign parts, and {@code Targets} says what must be reached.
+ * Measures the accuracy of the news model. Start with {@link org.parasift.bench.quality.QualityRun}, which cross-validates it and
+ * writes the tables. {@code ValidationResults} holds the predictions, and {@code TestSplices} inserts text from unrelated articles
+ * into test articles.
  */
 @NullMarked
 package org.parasift.bench.quality;

@@ -5,7 +5,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.train.TrainRun;
 import picocli.CommandLine.Option;
 
-/** Options of verbs that read articles without labels, wherever these stand. They can be sent to other machines. */
+/** Options of commands that read unlabelled articles from any location. They can be sent to Spark executors. */
 public class ArticleOptions extends ReadingOptions {
     private static final long serialVersionUID = 1;
 
@@ -20,15 +20,15 @@ public class ArticleOptions extends ReadingOptions {
 
     private boolean wholeRecords;
 
-    /** As they are unless the user says otherwise. */
+    /** Uses the default values. */
     ArticleOptions() {}
 
-    /** The same with another limit for records, in bytes. */
+    /** Uses the default values with another record size limit, in bytes. */
     public ArticleOptions(long largestRecord) {
         this.largestRecord = largestRecord;
     }
 
-    /** Reads texts of tables and JSON as those that a model was trained on. */
+    /** Reads table and JSON texts in the same way as the model's training texts. */
     public void readFor(Model model) {
         wholeRecords = model.manifest().containsKey(TrainRun.SEVERAL_LINES);
     }

@@ -46,11 +46,6 @@ final class CandidateOptions {
                     + " Repeat the option to select the best by cross-validation.")
     private List<NamedRecipe> recipes = List.of();
 
-    /** Returns whether the user named a trainer or a recipe. */
-    boolean isExplicit() {
-        return !trainers.isEmpty() || !configured.isEmpty() || !recipes.isEmpty();
-    }
-
     /** Returns every combination of a trainer and a recipe. */
     List<Choice.Candidate> all() {
         List<TrainerSpec> named = Stream.concat(

@@ -42,7 +42,7 @@ final class ClassifyCommand extends Verb {
 
     @Option(
             names = "--to",
-            paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
+            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             description =
                     "csv, jsonl, text, or labels: one label per line (default: jsonl if -o ends in .jsonl, otherwise csv).")
     private PredictionFormat to = PredictionFormat.CSV;

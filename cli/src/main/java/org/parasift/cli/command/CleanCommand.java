@@ -63,7 +63,7 @@ final class CleanCommand extends Verb {
 
     @Option(
             names = "--to",
-            paramLabel = "OUT-FORMAT", // not FORMAT: completion knows values by this name
+            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             description = "text, csv, tsv or jsonl (default: from the suffix of -o, otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
 

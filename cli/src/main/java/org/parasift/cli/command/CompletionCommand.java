@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-/** Prints a script with which a shell completes verbs and options. */
+/** Prints a shell completion script. */
 @Command(name = "completion", description = "Prints a completion script for bash, zsh or fish.", footer = """
 
                 Examples:
@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 final class CompletionCommand extends Verb {
     enum Shell {
         BASH,
-        /** Z shell, which reads bash's scripts once it is told to. */
+        /** Z shell, which can load bash completions. */
         ZSH,
         FISH
     }
@@ -43,7 +43,7 @@ final class CompletionCommand extends Verb {
         return ExitCode.DONE;
     }
 
-    /** The values of options as the help writes them; picocli offers them as Java's constants are called. */
+    /** Spells option values as the help does; picocli would offer the names of the Java constants. */
     private static String lowerCaseValues(String script) {
         return VALUES.matcher(script)
                 .replaceAll(list -> Matcher.quoteReplacement(

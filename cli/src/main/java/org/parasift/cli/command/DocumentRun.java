@@ -16,15 +16,15 @@ import org.parasift.io.document.Layout;
 import org.parasift.train.corpus.InputException;
 
 /**
- * Reads documents, has each processed, and writes the results in the order of the input, so the output is the same on any
- * number of threads. Used by all verbs that write a record for each one they read. Shows progress, and counts records.
+ * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
+ * shows progress and counts records. Used by all commands that write one record per input record.
  */
 final class DocumentRun {
-    /** Where finished records go, one after the other. */
+    /** Receives finished records in order. */
     interface Sink<R> {
         void write(Document document, R record) throws IOException;
 
-        /** An interrupted run has written this record. */
+        /** Skips a record that an interrupted run has written. */
         default void skip(Document document) {}
 
         /** Called after the last record. */
@@ -42,7 +42,7 @@ final class DocumentRun {
     private long records;
     private long failed;
 
-    /** Records of {@code files} are counted, so that the run can be continued; null if the output is no file. */
+    /** Counts records in {@code files} so that the run can be resumed; it is null if the output is not a file. */
     DocumentRun(Console console, InputOptions input, @Nullable OutputFiles files, boolean resultsOnStandardOutput) {
         this.console = console;
         this.input = input;
@@ -50,7 +50,7 @@ final class DocumentRun {
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
     }
 
-    /** Runs to the end of the documents, but for those that an interrupted run has done, and returns the exit code. */
+    /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
     <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
                 Documents documents = input.open(console);
@@ -78,7 +78,7 @@ final class DocumentRun {
         }
     }
 
-    /** Has the number of records, their layout and the speed told at the end, if there were several. */
+    /** Enables the final summary of count, layout and speed, printed if there are several records. */
     void sum() {
         if (records < 2 && !console.isTalkOnTerminal()) {
             return;
@@ -109,14 +109,14 @@ final class DocumentRun {
         }
     }
 
-    /** A record that the work refuses, or for which the memory does not suffice, is a failed one. */
+    /** Turns a record that is rejected or exhausts the heap into a failed record. */
     private static <R> Done<R> done(Document document, Function<Document, R> work) {
         try {
             return new Done<>(document, work.apply(document));
         } catch (InputException e) {
             return failed(document, String.valueOf(e.getMessage()), work);
         } catch (OutOfMemoryError e) {
-            // What the record took is garbage by now, and the others may need less.
+            // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof Document.Text text
                     ? text.article().paragraphs().size()
                     : 0;
@@ -148,7 +148,7 @@ final class DocumentRun {
         }
     }
 
-    /** One more record that could not be processed. */
+    /** Counts a record that could not be processed. */
     void fail(String reason) {
         failed++;
         console.counts().fail(reason);

@@ -1,17 +1,17 @@
 package org.parasift.cli.command;
 
-/** The codes that the program ends with. */
+/** The program's exit codes. */
 public final class ExitCode {
-    /** Everything was done. */
+    /** Success. */
     public static final int DONE = 0;
 
-    /** The input was bad, or reading or writing failed. */
+    /** Bad input or an I/O error. */
     public static final int BAD_INPUT = 1;
 
-    /** The command line was wrong. */
+    /** Wrong usage. */
     public static final int WRONG_USAGE = 2;
 
-    /** There is no model, or it cannot be used. */
+    /** A missing or unusable model. */
     public static final int UNUSABLE_MODEL = 3;
 
     private ExitCode() {}

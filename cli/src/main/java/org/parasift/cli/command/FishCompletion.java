@@ -5,7 +5,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Turns the verbs and their options into a script for fish. */
+/** Generates the completion script for fish. */
 final class FishCompletion {
     private static final String NO_VERB = "__fish_use_subcommand";
 
@@ -45,7 +45,7 @@ final class FishCompletion {
         }
     }
 
-    /** Only the first sentence of a description has room beside a name. */
+    /** Only the first sentence of a description fits next to a name. */
     private void complete(String where, String words, String... description) {
         String first = quoted(ManPage.firstSentence(description));
         script.append("complete -c parasift -n " + quoted(where) + " " + words + " -d " + first + "\n");

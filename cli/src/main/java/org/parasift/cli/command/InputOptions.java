@@ -11,7 +11,7 @@ import org.parasift.io.internal.read.LineBatches;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Options of verbs that read articles from files of this machine, or from standard input. */
+/** Options of commands that read articles from local files or standard input. */
 final class InputOptions extends ArticleOptions {
     private static final long serialVersionUID = 1;
 
@@ -41,17 +41,17 @@ final class InputOptions extends ArticleOptions {
         return super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
     }
 
-    /** At least one. */
+    /** Returns the number of threads, at least 1. */
     int threads() {
         return Math.max(1, threads);
     }
 
-    /** Files and folders as the user named them. */
+    /** Returns the files and folders as the user named them. */
     List<String> names() {
         return List.of(names);
     }
 
-    /** What is read and how: an interrupted run is continued with the same only. */
+    /** Describes the inputs and options, which must match to resume a run. */
     String text() {
         return names() + " " + readOptions();
     }

@@ -10,7 +10,7 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Option;
 
-/** The option that writes figures as JSON. */
+/** The option that writes metrics as JSON. */
 final class JsonOption {
     @Option(
             names = "--json",
@@ -19,17 +19,17 @@ final class JsonOption {
             description = "Write the metrics as JSON. With -, print them instead of the text output.")
     private @Nullable Path json;
 
-    /** Whether standard output is for the JSON. */
+    /** Returns whether the JSON goes to standard output. */
     boolean instead() {
         return OutputOptions.isDash(json);
     }
 
-    /** Whether anybody reads the figures. */
+    /** Returns whether JSON output was requested. */
     boolean isWanted() {
         return json != null;
     }
 
-    /** Writes the text, and the figures as they are wanted. */
+    /** Writes the text and, if requested, the JSON. */
     void write(Console console, String text, Supplier<ObjectNode> figures) throws IOException {
         if (instead()) {
             console.out().write(JsonWriter.indented(figures.get()));

@@ -21,12 +21,11 @@ import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * Classifies texts that stand one on a line, and writes a label for each. For speed, batches of a quarter of a megabyte are
- * worked on without an object for each text. What cannot be classified gives the line {@value #ERROR}. The output is the same
- * on any number of threads.
+ * Writes a label for each line of input. For speed, it processes batches of 256 kB without allocating an object per text. A line
+ * that cannot be classified gives {@value #ERROR}. The output is the same for any number of threads.
  */
 final class LineRun {
-    /** In place of a label. */
+    /** Replaces the label of a line that cannot be classified. */
     private static final String ERROR = PredictionRecords.ERROR;
 
     private final Console console;
@@ -38,7 +37,7 @@ final class LineRun {
     private long failed;
     private long replaced;
 
-    /** What came of a batch. */
+    /** The result of a batch. */
     private static final class Labelled {
         final ByteArrayOutputStream lines;
         final List<String> failures = new ArrayList<>();

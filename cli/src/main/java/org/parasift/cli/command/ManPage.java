@@ -6,13 +6,13 @@ import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Turns the help of a verb into a manual page in roff. */
+/** Converts a command's help to a manual page in roff. */
 final class ManPage {
     private final StringBuilder page = new StringBuilder();
 
     private ManPage() {}
 
-    /** The page of the program or of one of its verbs. */
+    /** Returns the page of the program or of a command. */
     static String of(CommandSpec spec) {
         ManPage page = new ManPage();
         page.write(spec);
@@ -52,7 +52,7 @@ final class ManPage {
         footer(String.join("\n", spec.usageMessage().footer()));
     }
 
-    /** Prose is filled, examples stay as they are. */
+    /** Fills prose and keeps examples verbatim. */
     private void footer(String text) {
         String[] parts = plain(text).split("\nExamples:\n", 2);
         if (!parts[0].isBlank()) {
@@ -86,19 +86,19 @@ final class ManPage {
         return firstSentence(header.length > 0 ? header : command.usageMessage().description());
     }
 
-    /** What a description says first, without the full stop. */
+    /** Returns the first sentence of a description, without the full stop. */
     static String firstSentence(String... description) {
         String all = plain(description);
         int end = all.indexOf(". ");
         return end < 0 ? all.replaceAll("[.]$", "") : all.substring(0, end);
     }
 
-    /** A description without what picocli takes for format codes. */
+    /** Returns a description without picocli's format codes. */
     private static String plain(String... description) {
         return String.join(" ", description).replace("%%", "%").replace("%n", " ");
     }
 
-    /** No char of the text is taken for a request. */
+    /** Escapes text so that roff interprets none of it. */
     private static String escape(String text) {
         String safe = text.replace("\\", "\\e").replace("-", "\\-");
         return safe.startsWith(".") || safe.startsWith("'") ? "\\&" + safe : safe;

@@ -61,13 +61,11 @@ record NewsTraining(Console console, long seed, Path output) {
                 + Figures.count(corpus.counted().size(), "paragraph")
                 + "; " + Figures.count(raw.size(), "unlabelled article") + "\n");
         for (NewsPreset.Part part : result.parts()) {
-            text.append(
-                    "held out  by " + part.name() + ", including labelled and unlabelled near-duplicates\n\n"
-                            + ScoreTable.of(part.evaluation()) + "\n");
+            text.append("held out  by " + part.name() + ", including labelled and unlabelled near-duplicates\n\n"
+                    + ScoreTable.of(part.evaluation()) + "\n");
         }
         if (result.parts().size() == 1) {
-            text.append(
-                    "warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
+            text.append("warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
         }
         console.describe(text.append(wrote(result.model())), OutputOptions.isDash(output));
         return ExitCode.DONE;

@@ -1,6 +1,6 @@
 package org.parasift.cli.command;
 
-/** There is no model, or none that the verb can use; the message names it. */
+/** Signals a missing or unusable model. The message names it. */
 public final class NoModelException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

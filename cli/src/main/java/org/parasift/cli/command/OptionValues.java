@@ -11,11 +11,11 @@ import org.parasift.train.io.Charsets;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts and checks what options take: numbers, character sets, files to write. */
+/** Converts and validates option values. */
 public final class OptionValues {
     private OptionValues() {}
 
-    /** A number that is not negative. */
+    /** A non-negative count. */
     static final class Count implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String value) {
@@ -43,7 +43,7 @@ public final class OptionValues {
         }
     }
 
-    /** A share that is neither 0 nor 1. */
+    /** A fraction strictly between 0 and 1. */
     static final class Share implements ITypeConverter<Double> {
         @Override
         public Double convert(String value) {
@@ -68,7 +68,7 @@ public final class OptionValues {
         }
     }
 
-    /** The name of a character set, as browsers understand it; becomes the one that Java knows it by. */
+    /** A charset name that browsers know, converted to Java's name. */
     static final class CharacterSet implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
@@ -97,7 +97,7 @@ public final class OptionValues {
         }
     }
 
-    /** A file that is written; in a folder, which a slash at the end stands for, it has a usual name. */
+    /** An output file. A path that ends with a slash is a folder, in which the file gets a default name. */
     abstract static class OutputPath implements ITypeConverter<Path> {
         private final String usual;
 
@@ -135,7 +135,7 @@ public final class OptionValues {
         }
     }
 
-    /** Whether the name of an output means a folder: with a slash at its end. */
+    /** Returns whether an output name ends with a slash, which denotes a folder. */
     static boolean isFolder(String output) {
         return output.endsWith("/") || output.endsWith(File.separator);
     }

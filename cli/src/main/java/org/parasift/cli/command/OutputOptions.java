@@ -19,7 +19,7 @@ final class OutputOptions extends SingleOutputOption {
         return resume;
     }
 
-    /** Whether a path stands for standard input or output. */
+    /** Returns whether a path denotes standard input or output. */
     static boolean isDash(@Nullable Path path) {
         return path != null && path.toString().equals("-");
     }
@@ -29,7 +29,7 @@ final class OutputOptions extends SingleOutputOption {
         int write(@Nullable OutputFiles files) throws IOException;
     }
 
-    /** Opens output and other files, runs, and completes them. To continue a run takes the same {@code command}. */
+    /** Opens the output files, runs, and completes them. Resuming a run requires the same {@code command}. */
     int run(Console console, List<Path> others, Supplier<String> command, ResumableBody body) throws IOException {
         makeFolder();
         List<Path> paths = new ArrayList<>();

@@ -9,8 +9,8 @@ import org.parasift.io.document.ReadOptions;
 import picocli.CommandLine.Option;
 
 /**
- * Options of all verbs that read texts, with labels or without: what the input is, and which column or field holds what. They
- * can be sent to other machines.
+ * Options for the input format and column names, shared by all commands that read labelled or unlabelled text. They can be sent to
+ * Spark executors.
  */
 class ReadingOptions implements Serializable {
     private static final long serialVersionUID = 1;
@@ -87,7 +87,7 @@ class ReadingOptions implements Serializable {
         return paragraph == null ? "paragraph" : paragraph;
     }
 
-    /** Whether the user has named a column that tells which paragraphs belong together. */
+    /** Returns whether the user named a column that groups paragraphs into articles. */
     boolean joined() {
         return article != null || paragraph != null;
     }
@@ -96,12 +96,12 @@ class ReadingOptions implements Serializable {
         return Optional.ofNullable(encoding).map(Charset::forName);
     }
 
-    /** Whether failures are counted and no error. */
+    /** Returns whether failed records are counted without causing an error. */
     boolean lenient() {
         return lenient;
     }
 
-    /** Whether the first record that fails ends the run. */
+    /** Returns whether the first failed record ends the run. */
     public boolean strict() {
         return strict;
     }

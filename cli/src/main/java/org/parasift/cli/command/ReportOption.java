@@ -26,12 +26,12 @@ final class ReportOption {
         return file != null;
     }
 
-    /** Whether standard output is for the page. */
+    /** Returns whether the report goes to standard output. */
     boolean instead() {
         return OutputOptions.isDash(file);
     }
 
-    /** Writes the page and says so. */
+    /** Writes the report and prints its name. */
     void write(Console console, Report report) throws IOException {
         write(console, report.html());
     }
@@ -46,14 +46,14 @@ final class ReportOption {
         }
     }
 
-    /** What was typed, as a shell would take it again, but for folders that only this machine has. */
+    /** Returns the command line in shell syntax, without machine-specific folders. */
     static String command(CommandSpec verb) {
         List<String> words = new ArrayList<>(List.of("parasift"));
         verb.root().commandLine().getParseResult().originalArgs().forEach(word -> words.add(withoutFolders(word)));
         return ShellWords.line(words);
     }
 
-    /** An absolute path, also behind an option, as seen from the current folder; if it lies elsewhere its name alone. */
+    /** Makes an absolute path, or one in an option value, relative to the working directory; other paths become file names. */
     private static String withoutFolders(String word) {
         int value = word.startsWith("--") ? word.indexOf('=') + 1 : 0;
         if (!word.startsWith("/", value)) {

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Restores original texts from cleaned ones and what {@code clean --removed} has kept. */
+/** Restores original texts from cleaned ones and the log of {@code clean --removed}. */
 @Command(
         name = "restore",
         header = "Rebuilds the input of a cleaning run.",

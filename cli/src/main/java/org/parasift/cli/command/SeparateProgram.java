@@ -7,17 +7,17 @@ import org.parasift.cli.output.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Unmatched;
 
-/** Names a verb that the launcher hands to a program of its own, so that help and completion know it. */
+/** A placeholder for a command that the launcher runs as a separate program, so that help and completion list it. */
 abstract class SeparateProgram implements Callable<Integer> {
     private final Console console;
     private final String answer;
 
     @Unmatched
     @SuppressWarnings({"UnusedVariable", "MismatchedQueryAndUpdateOfCollection"
-    }) // whatever is asked, the answer is one
+    }) // the response is the same for any arguments
     private List<String> asked = new ArrayList<>();
 
-    /** A verb that can only say where its program is. */
+    /** Creates a command that only says how to start its program. */
     SeparateProgram(Console console, String answer) {
         this.console = console;
         this.answer = answer;

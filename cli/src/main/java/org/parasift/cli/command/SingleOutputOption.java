@@ -73,14 +73,14 @@ class SingleOutputOption {
         return output != null && OptionValues.isFolder(output) ? file().map(Path::getParent) : Optional.empty();
     }
 
-    /** The folder, if one was named, for a verb that fills it; it has no output file then. */
+    /** Returns the output folder, if one was named, for a command that writes several files. */
     Optional<Path> takeFolder() {
         Optional<Path> folder = folder();
         output = folder.isPresent() ? null : output;
         return folder;
     }
 
-    /** What a verb's output is called in a folder: {@code classify.csv}. */
+    /** Returns the default file name in a folder, such as {@code classify.csv}. */
     private static String name(CommandSpec verb) {
         OptionSpec form = verb.findOption("--to");
         Object value = form == null ? "" : form.getValue();
@@ -88,7 +88,7 @@ class SingleOutputOption {
         return verb.name() + "." + (List.of("csv", "tsv", "jsonl").contains(to) ? to : "txt");
     }
 
-    /** Makes the folder if one was named instead of a file. */
+    /** Creates the output folder if one was named. */
     void makeFolder() throws IOException {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {

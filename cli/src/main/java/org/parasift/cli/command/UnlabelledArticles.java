@@ -11,14 +11,13 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.text.Article;
 import org.parasift.train.news.RawArticle;
 
-/** Reads articles without labels, of any format that {@code classify} reads. */
+/** Reads unlabelled articles in any format that {@code classify} accepts. */
 final class UnlabelledArticles {
     private UnlabelledArticles() {}
 
     /**
-     * The articles of files and folders, numbered, since files of several folders may bear the same name. Site and
-     * title are those of the JSON record; the site else is the sub-folder that the file stands in. What cannot be read
-     * is said and left out.
+     * Reads and numbers the articles of files and folders, since file names may repeat. The site and title come from the JSON
+     * record; the site defaults to the file's subfolder. Unreadable records are reported and skipped.
      */
     static List<RawArticle> read(Console console, List<String> names) throws IOException {
         List<RawArticle> articles = new ArrayList<>();
@@ -28,7 +27,7 @@ final class UnlabelledArticles {
         return articles;
     }
 
-    /** Reads documents to their end; what cannot be read is said and left out, or ends the run if {@code strict}. */
+    /** Reads all documents. An unreadable record is reported and skipped, or ends the run if {@code strict}. */
     static void read(Console console, Documents documents, boolean strict, Consumer<Document.Text> articles)
             throws IOException {
         while (documents.hasNext()) {

@@ -13,9 +13,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** A verb of the program. Its options are the annotated fields, which picocli fills in before it calls it. */
+/** A command. Picocli sets its annotated fields from the options before calling it. */
 @Command(mixinStandardHelpOptions = true)
-@SuppressWarnings("NullAway.Init") // the fields are set before a verb is asked for anything
+@SuppressWarnings("NullAway.Init") // the fields are set before the command is used
 abstract class Verb implements Callable<Integer> {
     Console console;
 
@@ -24,13 +24,13 @@ abstract class Verb implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    /** The same with the streams that it is to use. */
+    /** Sets the command's streams. */
     final Verb on(Console streams) {
         console = streams;
         return this;
     }
 
-    /** Does what was asked, and returns the {@link ExitCode}. */
+    /** Runs the command and returns its {@link ExitCode}. */
     abstract int run() throws IOException;
 
     @Override
@@ -47,14 +47,14 @@ abstract class Verb implements Callable<Integer> {
         return new OverwriteGuard(spec, options, OverwriteGuard.outputs(spec, options), false, false);
     }
 
-    /** Ends the verb with a message about its options unless they are as they should be. */
+    /** Fails with a usage error unless the condition holds. */
     final void check(boolean holds, String message) {
         if (!holds) {
             throw new ParameterException(spec.commandLine(), message);
         }
     }
 
-    /** The verb of this name; the program itself if that is null. */
+    /** Looks up a command by name; null selects the program itself. */
     final CommandSpec verb(@Nullable String name) {
         Map<String, CommandLine> verbs = spec.root().subcommands();
         CommandLine named = name == null ? spec.root().commandLine() : verbs.get(name);

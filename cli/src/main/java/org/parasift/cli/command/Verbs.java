@@ -9,37 +9,34 @@ import org.parasift.cli.output.Console;
 
 /** Lists and creates the commands. */
 public final class Verbs {
-    /** All of them, in the order in which the help lists them. */
+    /** All commands, in the order of the help. */
     public static final List<String> NAMES = List.of(("clean classify explain restore train evaluate compare tune"
                     + " label agree adapt train-markup inspect spark bench help completion man")
             .split(" ", -1));
 
-    /** These tell about other verbs. */
+    /** Commands that describe other commands. */
     private static final Set<String> ABOUT_VERBS = Set.of("help", "completion", "man");
 
-    /** These judge text, with the built-in model if none is named. */
+    /** Commands that classify text, by default with the built-in model. */
     private static final Set<String> JUDGES = Set.of("classify", "clean", "evaluate", "explain");
 
     private Verbs() {}
 
     /**
-     * Begins to read the built-in model, on a thread of its own, if a command line will need it: that takes as long as setting
-     * up a verb and its options.
+     * Starts loading the built-in model in the background if the command line needs it. That takes as long as setting up the
+     * command.
      */
     public static void readAhead(String... args) {
         boolean judges = args.length > 1 && JUDGES.contains(args[0]);
         if (judges && Arrays.stream(args).noneMatch(arg -> arg.matches("-h|--help|-m.*|--model.*"))) {
             Thread reader = new Thread(ParagraphClassifier::builtIn, "built-in model");
             reader.setDaemon(true);
-            reader.setUncaughtExceptionHandler((thread, e) -> {}); // the verb meets the same failure, and reports it
+            reader.setUncaughtExceptionHandler((thread, e) -> {}); // the command meets the same failure and reports it
             reader.start();
         }
     }
 
-    /**
-     * The names of the verbs that a command line is about: most often one, whose options are all that is set up; all of them
-     * where it names none.
-     */
+    /** Returns the commands that must be set up for a command line: usually one, or all if it names none. */
     public static List<String> named(String... args) {
         if (args.length == 0 || !NAMES.contains(args[0])) {
             return NAMES;

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 public final class DesktopBrowser {
     private DesktopBrowser() {}
 
-    /** Opens an address as the system does it; false if there is no desktop, or nothing that opens it. */
+    /** Opens an address with the system's browser. Returns false if there is no desktop or browser. */
     public static boolean open(String address) {
         List<String> command = command(System.getProperty("os.name", ""), System.getenv());
         if (command.isEmpty()) {

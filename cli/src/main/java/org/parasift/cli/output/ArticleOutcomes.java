@@ -7,10 +7,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
 
-/**
- * Counts the articles that lose most of their text, and those in a language that the model has not learned, so that none is
- * lost silently. Thread-safe.
- */
+/** Counts the articles that lose most of their text or are in an unsupported language, so that none is lost silently. Thread-safe. */
 public final class ArticleOutcomes {
     /**
      * The result for an article as a whole.
@@ -19,18 +16,18 @@ public final class ArticleOutcomes {
      */
     @Deprecated(since = "0.2.0")
     public enum Outcome {
-        /** Most of its text stays. */
+        /** Most of the text is kept. */
         USUAL,
-        /** All is dropped. */
+        /** Everything is dropped. */
         EMPTIED,
         /** More than half is dropped. */
         MOSTLY_DROPPED,
-        /** So much would be dropped that all is kept. */
+        /** The article is kept whole because too little would remain. */
         KEPT_WHOLE,
-        /** It is in a language that the model has not learned, and kept. */
+        /** The article is kept because its language is unsupported. */
         UNKNOWN_LANGUAGE;
 
-        /** As a record has it: {@code mostly-dropped}. */
+        /** Returns the name used in output records, such as {@code mostly-dropped}. */
         public String field() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -44,7 +41,7 @@ public final class ArticleOutcomes {
     private long otherLanguage;
     private long errorPages;
 
-    /** With the share of its text below which an article is kept whole; 0 if none is. */
+    /** Creates a counter. An article is kept whole if less than the given fraction would remain; 0 disables this. */
     public ArticleOutcomes(double least) {
         this.least = least;
     }
@@ -95,15 +92,15 @@ public final class ArticleOutcomes {
         forSubject += 2 * subject > dropped ? 1 : 0;
     }
 
-    /** Says how many articles in other languages there were. */
+    /** Reports the number of articles in unsupported languages. */
     public synchronized void tellLanguages(Console console) {
         if (otherLanguage > 0) {
-            console.complain(Figures.count(otherLanguage, "article")
-                    + " kept for review: unsupported language or script");
+            console.complain(
+                    Figures.count(otherLanguage, "article") + " kept for review: unsupported language or script");
         }
     }
 
-    /** Says how many articles have lost how much, and what keeps them. */
+    /** Reports how many articles lost most of their text, and the option that keeps them. */
     public synchronized void tell(Console console) {
         tellLanguages(console);
         if (errorPages > 0) {

@@ -11,22 +11,22 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.Notices;
 
 /**
- * The standard streams of a verb, whether they are terminals, and the project's folder. Results go to {@link #out()}, messages
- * to {@link #err()}; both are UTF-8 with line feeds in every locale.
+ * A command's standard streams, their terminal properties, and the project folder. Results go to {@link #out()} and messages to
+ * {@link #err()}; both are UTF-8 with line feeds in every locale.
  */
 public final class Console {
-    /** Which streams are terminals, and how many chars a line has. */
+    /** Describes which streams are terminals, and the line width. */
     public record Terminal(boolean out, boolean err, int columns) {
         public static final Terminal NONE = new Terminal(false, false);
 
         private static final int USUAL = 80;
 
-        /** As wide as most. */
+        /** The default width. */
         public Terminal(boolean out, boolean err) {
             this(out, err, USUAL);
         }
 
-        /** As the launcher says it: {@code 1} and {@code 2}, in any order; and the width, if it knows that. */
+        /** Parses the launcher's description: the descriptors {@code 1} and {@code 2} in any order, and the width if known. */
         public static Terminal parse(String streams, String width) {
             boolean known = width.matches("[1-9][0-9]{0,3}");
             return new Terminal(streams.contains("1"), streams.contains("2"), known ? Integer.parseInt(width) : USUAL);
@@ -55,7 +55,7 @@ public final class Console {
         this.colours = coloursWanted;
     }
 
-    /** Without input and terminals. */
+    /** Creates a console without input or terminals. */
     public Console(RecordOutput out, OutputStream err, Path root) {
         this(InputStream.nullInputStream(), out, err, root, Terminal.NONE, false);
     }
@@ -73,42 +73,42 @@ public final class Console {
         return err;
     }
 
-    /** The records that the verb reads; said at its end. */
+    /** Returns the record counts that are printed when the command ends. */
     public RecordCounts counts() {
         return counts;
     }
 
-    /** Where seeds and models are. */
+    /** Returns the folder that contains the seeds and models. */
     public Path root() {
         return root;
     }
 
-    /** Whether a line of talk may be rewritten in place: nobody else writes to that terminal. */
+    /** Returns whether a status line may be rewritten in place, because nothing else writes to that terminal. */
     boolean hasStatus(boolean resultsOnStandardOutput) {
         return terminal.err() && !(resultsOnStandardOutput && terminal.out());
     }
 
-    /** The most chars of a line that is rewritten in place: the last column stays free, or the line would wrap. */
+    /** Returns the maximum length of a status line. The last column stays free to prevent wrapping. */
     int width() {
         return Math.max(1, terminal.columns() - 1);
     }
 
-    /** The most chars of a line of help. */
+    /** Returns the maximum length of a help line. */
     public int helpWidth() {
         return terminal.out() ? Math.max(60, Math.min(HELP, terminal.columns())) : HELP;
     }
 
-    /** Whether talk goes to a terminal. */
+    /** Returns whether messages go to a terminal. */
     public boolean isTalkOnTerminal() {
         return terminal.err();
     }
 
-    /** Whether results on standard output may be coloured. */
+    /** Returns whether results on standard output may be coloured. */
     public boolean isColoured() {
         return colours && terminal.out();
     }
 
-    /** A line of talk. */
+    /** Prints a message line. */
     public synchronized void say(String line) {
         String kept = status;
         status("");
@@ -117,7 +117,7 @@ public final class Console {
         err.flush();
     }
 
-    /** Text for people about a result: to standard output, or to standard error if the result itself goes to standard output. */
+    /** Prints a summary to standard output, or to standard error if the result itself goes to standard output. */
     public void describe(CharSequence text, boolean resultOnStandardOutput) throws IOException {
         if (resultOnStandardOutput) {
             say(text.toString().stripTrailing());
@@ -127,7 +127,7 @@ public final class Console {
         }
     }
 
-    /** A line that stays the last one and is rewritten in place; an empty one goes away. */
+    /** Rewrites the status line in place; an empty string removes it. */
     synchronized void status(String line) {
         String shown = line.length() <= width() ? line : line.substring(0, width());
         if (!shown.equals(status)) {
@@ -137,12 +137,12 @@ public final class Console {
         }
     }
 
-    /** One line that begins with the program's name: all that is ever said of an error. */
+    /** Prints an error or warning as one line that begins with the program's name. */
     public void complain(String message) {
         say("parasift: " + message.replace('\n', ' ').replace('\r', ' '));
     }
 
-    /** Says what a reader has left out or guessed, and how many malformed sequences it has replaced. */
+    /** Reports what a reader skipped or guessed, and how many malformed sequences it replaced. */
     public void tell(Notices notices, long replaced) {
         notices.lines().forEach(this::complain);
         notices.skipped().forEach(counts::skip);
@@ -151,12 +151,12 @@ public final class Console {
         }
     }
 
-    /** The files that are being written; {@link #end} leaves them so that they can be continued. */
+    /** Registers the files being written; {@link #end} leaves them resumable. */
     public void writing(OutputFiles open) {
         files = open;
     }
 
-    /** The machine goes down: no record is cut in two, and what is done is kept. */
+    /** Ends the output at a record boundary when the JVM shuts down, keeping finished records. */
     public void end() {
         out.end();
         OutputFiles open = files;

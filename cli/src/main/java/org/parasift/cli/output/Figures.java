@@ -5,9 +5,9 @@ import java.util.Locale;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.io.internal.write.Decimals;
 
-/** Formats numbers, the same in every locale. */
+/** Formats numbers independently of the locale. */
 public final class Figures {
-    /** So many names have room in a line. */
+    /** The number of names that fit in a line. */
     private static final int MOST_NAMES = 10;
 
     private Figures() {}
@@ -27,12 +27,12 @@ public final class Figures {
         return String.format(Locale.ROOT, "%+.3f", value);
     }
 
-    /** A line with a contribution or a count, right-aligned, and what it is of. */
+    /** Formats a right-aligned contribution or count, followed by its description. */
     public static String line(String figure, String what) {
         return String.format(Locale.ROOT, "%10s  %s\n", figure, what);
     }
 
-    /** From which probabilities on a paragraph is reviewed or dropped. */
+    /** Formats the review and drop thresholds. */
     public static String thresholds(DecisionPolicy policy) {
         return policy.review() < policy.drop()
                 ? "review from " + policy.review() + ", drop from " + policy.drop()
@@ -49,7 +49,7 @@ public final class Figures {
         return String.format(Locale.ROOT, "%,d", number);
     }
 
-    /** The articles that are not scored because the model was trained on them; of very many the first. */
+    /** Lists the articles excluded because the model was trained on them, truncating a long list. */
     public static String trainedOn(List<String> articles) {
         int more = articles.size() - MOST_NAMES;
         return count(articles.size(), "article") + " that the model was trained on: "

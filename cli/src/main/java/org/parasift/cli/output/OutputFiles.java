@@ -11,9 +11,8 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
 /**
- * The files of one run, which grow record by record and can be continued after an interruption. Beside the first of them
- * {@code NAME.resume} says how many records are done and how long the files were then; what a killed run has written
- * after that is cut off and done again. So no record is lost, none comes twice, whatever the format.
+ * The output files of a resumable run. {@code NAME.resume}, next to the first file, records the number of finished records and the
+ * file lengths at that point. Resuming truncates the files to those lengths, so no record is lost or repeated in any format.
  *
  * <pre>
  * parasift 1␊ command␊ records failed␊ bytes of the first file␊ bytes of the second␊
@@ -44,7 +43,7 @@ public final class OutputFiles implements AutoCloseable {
         this.lengths = new long[paths.size()];
     }
 
-    /** Opens at least one file; to continue an interrupted run takes the same command, one line. */
+    /** Opens one or more files. Resuming requires the same single-line command. */
     public static OutputFiles open(List<Path> paths, boolean resume, String command) throws IOException {
         OutputFiles opened = new OutputFiles(paths, command);
         if (resume && opened.resumable && Files.exists(opened.note)) {
@@ -87,27 +86,27 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
-    /** Where the records of a file go. */
+    /** Returns the output for a file's records. */
     public RecordOutput out(int file) {
         return outputs.get(file);
     }
 
-    /** The records that an interrupted run has done. */
+    /** Returns the number of records that an interrupted run finished. */
     public long records() {
         return records;
     }
 
-    /** How many of them could not be processed. */
+    /** Returns how many of those failed. */
     public long failed() {
         return failed;
     }
 
-    /** Whether what an interrupted run has left of a file ends within a line. */
+    /** Returns whether the content kept from an interrupted run ends in mid-line. */
     public boolean lineOpen(int file) {
         return files.get(file).lineOpen();
     }
 
-    /** All files have what so many records give. */
+    /** Records that all files contain the output of this many records. */
     public synchronized void done(long allRecords, long allFailed) throws IOException {
         if (finished) {
             return;
@@ -137,7 +136,7 @@ public final class OutputFiles implements AutoCloseable {
         noted = System.nanoTime();
     }
 
-    /** The files are complete and take their names. */
+    /** Completes the files and moves them to their final names. */
     public synchronized void complete() throws IOException {
         if (finished) {
             throw new IOException("interrupted");
@@ -153,7 +152,7 @@ public final class OutputFiles implements AutoCloseable {
         }
     }
 
-    /** Leaves everything so that it can be continued; says nothing. */
+    /** Leaves the files resumable, without reporting errors. */
     synchronized void interrupt() {
         if (finished) {
             return;
@@ -171,7 +170,7 @@ public final class OutputFiles implements AutoCloseable {
                 file.close();
             }
         } catch (IOException e) {
-            // The note of before holds; it is never ahead of the files.
+            // The previous checkpoint is still valid, because it is never ahead of the files.
             finished = true;
         }
     }

@@ -13,7 +13,7 @@ import org.parasift.io.document.Document;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
 
-/** A folder to which one run writes a file for each record. Every file appears when it is complete. */
+/** An output folder with one file per record. Each file appears only when it is complete. */
 public final class OutputFolder implements AutoCloseable {
     private static final String LOCK = ".parasift.lock";
     private static final int LONGEST = 150;
@@ -34,7 +34,7 @@ public final class OutputFolder implements AutoCloseable {
         this.caseCounts = caseCounts;
     }
 
-    /** Opens a folder, made if need be, whose files get a suffix. */
+    /** Opens or creates a folder whose files get the given suffix. */
     public static OutputFolder open(Path folder, String suffix) throws IOException {
         try {
             Files.createDirectories(folder);
@@ -46,12 +46,12 @@ public final class OutputFolder implements AutoCloseable {
         }
     }
 
-    /** Where a record's file is in the folder: as its own in the folder it was found in; named after its id. */
+    /** Returns a record's path in the folder: its input subfolder, and a name based on its id. */
     public String name(Document document) {
         String where = document instanceof Document.Text text ? text.origin().folder() : "";
         StringBuilder name = new StringBuilder();
         String id = document.id();
-        // An id may be an address; what a file's name cannot be is replaced.
+        // An id may be a URL, so characters that are invalid in file names are replaced.
         for (int i = 0; i < id.length() && i < LONGEST; i++) {
             char c = id.charAt(i);
             boolean plain = Character.isLetterOrDigit(c) || "-_. ".indexOf(c) >= 0;
@@ -73,26 +73,26 @@ public final class OutputFolder implements AutoCloseable {
                         : new Document.Failed(document.id(), ""));
     }
 
-    /** A name that systems accept, which count bytes; one that is cut ends with a hash, so that ids stay apart. */
+    /** Limits a name's length in bytes. A truncated name ends with a hash, so that ids stay distinct. */
     private static String fitting(String name, String id) {
         return id.length() <= LONGEST && name.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES
                 ? name
                 : name.substring(0, Math.min(name.length(), MOST_BYTES / 4)) + "-" + Integer.toHexString(id.hashCode());
     }
 
-    /** Takes a name for a record of this run; false if another one has it. */
+    /** Reserves a name for a record. Returns false if another record of this run has it. */
     public boolean take(String name) {
         return names.add(key(name, caseCounts));
     }
 
-    /** What the names of one file have in common. */
+    /** Returns a key that is equal for all names of one file. */
     static String key(String name, boolean caseCounts) {
         return caseCounts
                 ? name
                 : Normalizer.normalize(name, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
     }
 
-    /** Whether there is such a file, written by this run or another. */
+    /** Returns whether the file exists, from this run or another. */
     public boolean has(String name) {
         return Files.exists(folder.resolve(name));
     }

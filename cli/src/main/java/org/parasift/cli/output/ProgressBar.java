@@ -34,17 +34,17 @@ public final class ProgressBar implements AutoCloseable {
         return (clock.getAsLong() - start) / (double) SECOND;
     }
 
-    /** So many records since the beginning, as a rate: {@code 1,234 records/s}. */
+    /** Formats a record count as a rate, such as {@code 1,234 records/s}. */
     public String rate(long records) {
         return String.format(Locale.ROOT, "%,.0f records/s", records / seconds());
     }
 
-    /** Whether it is time to show something again; cheap enough to be asked for every record. */
+    /** Returns whether an update is due. This is cheap enough to call for every record. */
     public boolean isDue() {
         return clock.getAsLong() - next >= 0;
     }
 
-    /** Shows what is done and how long the rest will take, if it is time. The share is negative if it is not known. */
+    /** Shows the progress and the remaining time if an update is due. The fraction is negative if unknown. */
     public void show(double share, Supplier<String> what) {
         if (isDue()) {
             next = clock.getAsLong() + (bar ? SECOND / 5 : 10 * SECOND);
@@ -52,13 +52,13 @@ public final class ProgressBar implements AutoCloseable {
         }
     }
 
-    /** A step of a few begins: shown at once, on a terminal with the time left. */
+    /** Shows the start of a step immediately, with the remaining time on a terminal. */
     public void step(double share, String what) {
         draw(share, bar ? what + left(share) : what);
     }
 
     private String left(double share) {
-        // The first records tell nothing yet: a machine that warms up seemed to need days.
+        // Estimates from the first records are far too high, because the JVM is still warming up.
         boolean tooEarly = share < 0.01 && seconds() < 5;
         return tooEarly || share <= 0 || share >= 1 ? "" : ", " + clockTime(seconds() * (1 - share) / share) + " left";
     }
@@ -68,7 +68,7 @@ public final class ProgressBar implements AutoCloseable {
         if (bar) {
             int full = (int) (share * CELLS);
             String cells = share < 0 ? "" : "[" + "#".repeat(full) + ".".repeat(CELLS - full) + "] ";
-            // On a narrow terminal the figures are worth more than the cells.
+            // On a narrow terminal, the numbers take precedence over the bar.
             boolean room = cells.length() + percent.length() + what.length() <= console.width();
             console.status((room ? cells : "") + percent + what);
         } else {

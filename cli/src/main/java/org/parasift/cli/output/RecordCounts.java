@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.parasift.train.io.IoMessages;
 
 /**
- * Counts the records that a verb reads, and says at its end how many were skipped and failed, and why: {@code 97 records read,
- * 2 skipped (no label), 4 failed (3 × broken JSON, 1 × no such file)}. Owned by one thread.
+ * Counts a command's records and summarizes those skipped or failed by cause: {@code 97 records read, 2 skipped (no label), 4 failed
+ * (3 × broken JSON, 1 × no such file)}. Not thread-safe.
  */
 public final class RecordCounts {
     private static final int CAUSES = 5;
@@ -22,46 +22,46 @@ public final class RecordCounts {
 
     RecordCounts() {}
 
-    /** More records, whatever becomes of them. */
+    /** Counts records that were read, whatever their outcome. */
     public void add(long more) {
         records += more;
     }
 
-    /** Records that were left out; they are added to those that were read. */
+    /** Counts skipped records, which also count as read. */
     void skip(String cause, long count) {
         records += count;
         skipped.merge(cause, count, Long::sum);
     }
 
-    /** One of the records failed; the message may begin with its place and end with what was expected. */
+    /** Counts a failed record. The message may include its location and expectation. */
     public void fail(String message) {
         fail(cause(message), 1);
     }
 
-    /** Some of the records failed for one cause. */
+    /** Counts several records that failed for one cause. */
     public void fail(String cause, long count) {
         failed.merge(cause, count, Long::sum);
     }
 
-    /** What a message has in common with others on failures of the same kind. */
+    /** Reduces a message to the cause that it shares with similar failures. */
     public static String cause(String message) {
         return IoMessages.cause(message);
     }
 
-    /** Some of the records failed in an interrupted run, which told why. */
+    /** Counts records that failed in an interrupted run, which reported the causes. */
     public void failedBefore(long count) {
         if (count > 0) {
             failed.merge("in the interrupted run", count, Long::sum);
         }
     }
 
-    /** Has the counts said although all went well, with more about the records behind them. */
+    /** Requests a summary even without failures, with details after the count. */
     public void tell(String more) {
         wanted = true;
         details = more;
     }
 
-    /** Nothing is said any more: the verb ended with an error. */
+    /** Suppresses the summary, because the command ended with an error. */
     public void cancel() {
         records = 0;
         wanted = false;
@@ -69,7 +69,7 @@ public final class RecordCounts {
         failed.clear();
     }
 
-    /** What is to be said at the end; empty if all went well and nobody wants to know. */
+    /** Returns the summary; empty if there were no problems and none was requested. */
     public Optional<String> line() {
         return wanted || !skipped.isEmpty() || !failed.isEmpty()
                 ? Optional.of("done      " + this + details)

@@ -23,7 +23,7 @@ public final class RecordOutput {
         this.name = name;
     }
 
-    /** Nobody reads any more; not an error. */
+    /** Signals a closed pipe, which is not an error. */
     public static final class ClosedPipeException extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -46,7 +46,7 @@ public final class RecordOutput {
         write(record.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** The bytes of all records so far, whether they have reached the stream or not. */
+    /** Returns the bytes written so far, including those still buffered. */
     synchronized long accepted() {
         return accepted;
     }
@@ -69,13 +69,13 @@ public final class RecordOutput {
         }
     }
 
-    /** For when the machine goes down: flushes, refuses further records, and returns whether everything has reached the stream. */
+    /** Flushes at JVM shutdown and refuses further records. Returns whether everything reached the stream. */
     public synchronized boolean end() {
         boolean whole = !ended;
         try {
             flush();
         } catch (IOException e) {
-            // Nobody is left to be told.
+            // The error cannot be reported during shutdown.
             whole = false;
         }
         ended = true;

@@ -3,11 +3,11 @@ package org.parasift.cli.output;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Writes command lines as a shell takes them again. */
+/** Formats command lines in shell syntax. */
 public final class ShellWords {
     private ShellWords() {}
 
-    /** The words with blanks between, those with other than harmless characters in quotes. */
+    /** Joins words with spaces, quoting those that contain special characters. */
     public static String line(List<String> words) {
         return words.stream().map(ShellWords::quoted).collect(Collectors.joining(" "));
     }

@@ -1,6 +1,6 @@
 /**
- * What the program writes: to the terminal through {@link org.parasift.cli.output.Console}, to files through
- * {@link org.parasift.cli.output.OutputFiles}, and the formats of tables, records and figures.
+ * Output to the terminal ({@link org.parasift.cli.output.Console}) and to files ({@link org.parasift.cli.output.OutputFiles}), and
+ * the formatting of tables and metrics.
  */
 @NullMarked
 package org.parasift.cli.output;

@@ -5,9 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the records of a file are paragraphs of articles or texts of their own. They are paragraphs if they name their
- * article and number the paragraph, or if the user says that the records of an article stand in order. A number under another
- * name than was asked for counts only if the first record has one there. Owned by one thread.
+ * Decides whether a file's records are paragraphs of articles or separate texts. They are paragraphs if they have an article name
+ * and a paragraph number, or if the user says that they are in paragraph order. A number column with an alternative name counts only
+ * if the first record has a number in it. Not thread-safe.
  */
 final class ArticleFields {
 
@@ -17,7 +17,7 @@ final class ArticleFields {
     private boolean wholeTexts;
     private boolean inArticles;
 
-    /** What names the article of texts that may have been meant as paragraphs. */
+    /** The field that names the article of texts that may have been meant as paragraphs. */
     private @Nullable Field key;
 
     private String last = "";
@@ -63,7 +63,7 @@ final class ArticleFields {
         wholeTexts = distinct > 0.8 * records.size() || 2 * multiLine > records.size();
     }
 
-    /** Looks at a record; the first one decides. The names are those that the file has for its fields. */
+    /** Examines a record; the first one decides. The names are the file's own field names. */
     void see(Map<Field, String> names, Map<Field, String> values, long line) {
         if (!known) {
             decide(names, values);
@@ -105,7 +105,7 @@ final class ArticleFields {
                     options.name());
         }
         for (Field field : inArticles ? List.of(Field.ARTICLE, Field.PARAGRAPH) : List.of(Field.ID)) {
-            // Labelled texts of their own are not named by their id.
+            // Standalone labelled texts are not named by their id.
             if (names.containsKey(field) && (inArticles || !fields.isWanted(Field.LABEL))) {
                 fields.notice(field, names.getOrDefault(field, ""))
                         .ifPresent(notice -> notices.add(notice, options.name()));
@@ -117,7 +117,7 @@ final class ArticleFields {
         return Field.ARTICLE.option() + " " + MalformedDataException.quote(names.getOrDefault(field, ""));
     }
 
-    /** Whether the records are paragraphs. */
+    /** Returns whether the records are paragraphs. */
     boolean inArticles() {
         return inArticles;
     }

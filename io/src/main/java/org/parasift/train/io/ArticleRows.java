@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ArticleRows {
     private static final int OVERHEAD = 200;
 
-    /** A number behind letters or a sign: not the end of a hash or of a decimal. */
+    /** Matches a number after letters or a sign, but not the end of a hash or decimal. */
     private static final Pattern LAST_NUMBER = Pattern.compile("(?:.*[^\\p{L}\\p{N}.,])?\\p{L}*([0-9]{1,9})");
 
     private final long most;
@@ -134,8 +134,8 @@ public final class ArticleRows {
     }
 
     /**
-     * The number of a paragraph; less than 0 if there is none. Spreadsheets and pandas write 1 as 1.0 or 1E+00 at times, others
-     * as {@code p1} or {@code a7-p1}.
+     * Parses a paragraph number, or returns a negative value. Accepts forms such as {@code 1.0}, {@code 1E+00}, {@code p1} and
+     * {@code a7-p1}.
      */
     static int number(String value) {
         String number = value.strip();

@@ -18,7 +18,7 @@ import java.nio.file.StandardOpenOption;
  * locked against other runs. Symbolic links are followed and kept. Devices and pipes are written directly.
  */
 public final class AtomicFile implements AutoCloseable {
-    /** As many links in a row as systems follow. */
+    /** The maximum length of a chain of symbolic links. */
     private static final int MOST_LINKS = 40;
 
     private final Path file;
@@ -35,7 +35,7 @@ public final class AtomicFile implements AutoCloseable {
 
     /** Writes the content of a file. */
     public interface Content {
-        /** Writes all of it; the stream is closed by others. */
+        /** Writes the whole content without closing the stream. */
         void writeTo(OutputStream out) throws IOException;
     }
 
@@ -74,7 +74,7 @@ public final class AtomicFile implements AutoCloseable {
         try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
             names.force(true);
         } catch (IOException e) {
-            // Windows opens no folders, and has written the name already.
+            // Windows cannot open a folder, and has already persisted the name.
             return;
         }
     }
@@ -189,7 +189,7 @@ public final class AtomicFile implements AutoCloseable {
             if (!locked) {
                 throw new IOException("another run is writing it");
             }
-            // That other run has just gone, and the file with it: what is locked is no more.
+            // The other run has just finished and removed the file that was locked.
         }
     }
 
@@ -248,7 +248,7 @@ public final class AtomicFile implements AutoCloseable {
             return;
         }
         try {
-            // Under the lock where the system allows it, so that no other run comes between.
+            // Rename while holding the lock, where the system allows it, so that no other run can intervene.
             replace();
             channel.close();
         } catch (AccessDeniedException e) {
@@ -268,7 +268,7 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Without {@link #complete} the partial content stays, to be continued, and the file is as it was. */
+    /** Closes the file. Without {@link #complete}, the target is unchanged and the partial content remains for resuming. */
     @Override
     public void close() throws IOException {
         channel.close();

@@ -7,13 +7,13 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Opens a stream of records with the reader for its form. */
+/** Selects the reader for a stream of records. */
 public final class DataReaders {
     private static final int HEAD = 1 << 13;
 
     private static final Pattern PAGES = Pattern.compile("\\s*<[!?a-zA-Z]|WARC/|filedesc:");
 
-    /** An object or an array of them, below comments or the fence of a block in Markdown. */
+    /** Matches an object or an array of objects, after any comments or Markdown code fence. */
     private static final Pattern JSON = Pattern.compile(
             "\\s*+(?:(?:#|//|```)[^\\r\\n]*+[\\r\\n]\\s*+)*+(?:\\[\\s*+)*+\\{\\s*+(?:\"[^\"]*+\"\\s*+:|\\})");
 
@@ -41,8 +41,8 @@ public final class DataReaders {
     }
 
     /**
-     * Detects the format of a stream and opens it. If labels are wanted, fastText files and Label Studio exports are
-     * recognized too.
+     * Detects the format of a stream and opens it. If labels are requested, fastText files and Label Studio exports are recognized
+     * too.
      *
      * @param in the decompressed stream
      * @param options how to read the records

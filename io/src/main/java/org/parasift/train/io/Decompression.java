@@ -24,10 +24,10 @@ public final class Decompression {
     /** The default maximum decompression ratio. */
     public static final int USUAL_RATIO = 200;
 
-    /** What is small when unpacked is no bomb, however well it was packed. */
+    /** The ratio is not checked up to this decompressed size. */
     private static final long HARMLESS = 16L << 20;
 
-    /** Memory that an xz file may ask for, in kB; {@code xz -9} needs 65 MB. */
+    /** The memory limit for xz in kB; {@code xz -9} needs 65 MB. */
     private static final int XZ_MEMORY = 100 << 10;
 
     private static final int HEAD = 6;
@@ -36,7 +36,7 @@ public final class Decompression {
 
     private Decompression() {}
 
-    /** Compressions that can be told from the first bytes. */
+    /** Compression formats that are detected from the first bytes. */
     private enum Kind {
         GZIP("", 0x1F, 0x8B),
         ZSTD("", 0x28, 0xB5, 0x2F, 0xFD),
@@ -48,7 +48,7 @@ public final class Decompression {
 
         private final String unsupported;
 
-        @SuppressWarnings("ImmutableEnumChecker") // nobody else sees it
+        @SuppressWarnings("ImmutableEnumChecker") // never exposed
         private final int[] magic;
 
         Kind(String unsupported, int... magic) {
@@ -129,7 +129,7 @@ public final class Decompression {
             return new BrotliInputStream(in);
         }
         if (coding.equals("deflate") && !isText(head)) {
-            // HTTP means zlib's form, but some servers send the bare one.
+            // HTTP specifies the zlib format, but some servers send raw deflate data.
             boolean zlib =
                     head.length > 1 && (head[0] & 0x0F) == 8 && (((head[0] & 0xFF) << 8) + (head[1] & 0xFF)) % 31 == 0;
             return new InflaterInputStream(in, new Inflater(!zlib));
@@ -147,7 +147,7 @@ public final class Decompression {
         return true;
     }
 
-    /** Passes on what was unpacked while it is in proportion, and says in one way what is wrong with it. */
+    /** Enforces the ratio limit on a decompressed stream, and normalizes its error messages. */
     private static final class Bounded extends FilterInputStream {
         private final CountedInput packed;
         private final int largestRatio;

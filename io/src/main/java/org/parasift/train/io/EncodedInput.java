@@ -101,9 +101,9 @@ public final class EncodedInput extends FilterInputStream {
         return byteOrderMark && isTranscoded() ? "\uFEFF" : "";
     }
 
-    /** Another character set as UTF-8; what is malformed in it becomes a byte that is malformed here too. */
+    /** Transcodes another charset to UTF-8. Malformed input becomes a byte that is also malformed in UTF-8. */
     private static final class Transcoded extends InputStream {
-        /** Means nothing in UTF-8 and nothing in windows-1252. */
+        /** A byte that is invalid in both UTF-8 and windows-1252. */
         private static final int MALFORMED = 0x81;
 
         private final Reader reader;
@@ -117,7 +117,7 @@ public final class EncodedInput extends FilterInputStream {
 
         private boolean fill() throws IOException {
             while (next == bytes.length) {
-                int read = reader.read(chars, 0, chars.length); // no half of a surrogate pair, for a decoder gives both
+                int read = reader.read(chars, 0, chars.length); // a decoder never splits a surrogate pair
                 if (read < 0) {
                     return false;
                 }

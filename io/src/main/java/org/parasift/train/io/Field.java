@@ -44,14 +44,14 @@ public enum Field {
     @SuppressWarnings("ImmutableEnumChecker") // List.of cannot be changed
     private final List<String> others;
 
-    /** Other names are written as {@link FieldNames#plain} gives them, with blanks between, the likeliest first. */
+    /** Alternative names are space-separated, normalized by {@link FieldNames#plain}, and in order of preference. */
     Field(String usual, String option, String others) {
         this.usual = usual;
         this.option = option;
         this.others = others.isEmpty() ? List.of() : List.of(others.split(" ", -1));
     }
 
-    /** Each noun with what people add to it for a number or key, then other names. */
+    /** Combines each noun with common suffixes for a number or key, then appends the other names. */
     private static String numbered(String nouns, String others) {
         return Stream.of(nouns.split(" ", -1))
                         .flatMap(noun -> Stream.of(
@@ -67,12 +67,12 @@ public enum Field {
         return usual;
     }
 
-    /** The option that gives another name. */
+    /** Returns the option that selects another name. */
     String option() {
         return option;
     }
 
-    /** Names that count where the usual one is missing. */
+    /** Returns the names that are tried if the default one is missing. */
     List<String> others() {
         return others;
     }

@@ -23,12 +23,12 @@ import java.util.regex.Pattern;
 public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private static final int NONE = -1;
 
-    /** What is longer is a value, not the name of a column. */
+    /** A longer string is a value, not a column name. */
     private static final int LONGEST_NAME = 60;
 
     private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
 
-    /** Names of fields for the value of the object they stand in, as WordPress, Drupal and converters of XML write them. */
+    /** Fields that hold the value of their enclosing object, as written by WordPress, Drupal and XML converters. */
     static final Set<String> VALUES =
             Set.of("rendered", "value", "#text", "_text", "$t", "__cdata", "$", "blocks", "sections");
 
@@ -46,7 +46,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         this(names, true);
     }
 
-    /** Whether data without a field is of no use. */
+    /** Returns whether a field is required. */
     boolean isNeeded(Field field) {
         return field == Field.LABEL || (field == Field.TEXT && textNeeded) || (isNamed(field) && !isAbsent(field));
     }
@@ -59,7 +59,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return names.containsKey(field);
     }
 
-    /** How many of the wanted fields some names hold for certain; 0 if the text or a wanted label is not among them. */
+    /** Counts the requested fields that these names certainly include; 0 if the text or a requested label is missing. */
     int known(List<String> among) {
         List<String> plain = among.stream().map(FieldNames::plain).toList();
         int known = 0;
@@ -74,7 +74,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return known;
     }
 
-    /** What to tell the user where a field bears another name than it was asked for; empty if it doesn't. */
+    /** Returns a notice if a field is read from an alternative name, or an empty string. */
     Optional<String> notice(Field field, String found) {
         boolean same = plain(found).equals(plain(name(field)));
         return same
@@ -83,17 +83,17 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                         "the " + field.usual() + " is read from " + quote(found) + " (see " + field.option() + ")");
     }
 
-    /** The name that was asked for. */
+    /** Returns the requested name. */
     String name(Field field) {
         return names.getOrDefault(field, field.usual());
     }
 
-    /** Whether the user has given a name of his own, which must be there then. */
+    /** Returns whether the user chose the name, which makes the column required. */
     boolean isNamed(Field field) {
         return !name(field).equals(field.usual());
     }
 
-    /** Whether the user says that there is none. */
+    /** Returns whether the user disabled the field. */
     boolean isAbsent(Field field) {
         return name(field).isEmpty();
     }
@@ -109,9 +109,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     }
 
     /**
-     * Which of some names hold the wanted fields, by their index. What holds the text holds nothing else.
+     * Maps the requested fields to indexes of names. The text column holds no other field.
      *
-     * @throws MalformedDataException if several hold a field equally well
+     * @throws MalformedDataException if several names match a field equally well
      */
     Map<Field, Integer> find(List<String> among) {
         Map<Field, Integer> found = new EnumMap<>(Field.class);
@@ -145,13 +145,13 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return found;
     }
 
-    /** The index of the name that holds a field; -1 if none does. Several that do equally well are refused. */
+    /** Returns the index of the name that holds a field, or -1. Ambiguous matches are refused. */
     int find(Field field, List<String> among) {
         int known = find(field, among, among);
         return known != NONE || field != Field.TEXT || isNamed(field) ? known : soleText(among);
     }
 
-    /** The same for names that are known for certain; messages have them as {@code shown}. */
+    /** Matches only names that are known exactly; messages use the spellings in {@code shown}. */
     private int find(Field field, List<String> shown, List<String> among) {
         int exact = only(field, shown, among, name(field));
         if (exact != NONE) {
@@ -167,7 +167,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
             boolean taken = field == Field.TEXT
                     && ofArticles
                     && (other.equals(Field.ARTICLE.usual()) || other.equals(Field.PARAGRAPH.usual()));
-            // An index before the article is that of pandas, which numbers the rows.
+            // An index before the article column is the row number that pandas adds.
             boolean ofRows = field == Field.PARAGRAPH
                     && other.equals("index")
                     && plain.indexOf(other) < find(Field.ARTICLE, shown, among);
@@ -180,10 +180,10 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     }
 
     /**
-     * Which way through objects within objects leads to the text.
+     * Selects the path through nested objects that leads to the text.
      *
-     * @param ways names of objects and, at last, of a field
-     * @param sure whether only names that are known count
+     * @param ways candidate paths of object names, each ending with a field name
+     * @param sure whether only known names count
      */
     int findText(List<List<String>> ways, boolean sure) {
         List<String> shown = ways.stream().map(way -> String.join(".", way)).toList();
@@ -194,13 +194,13 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return sure ? find(Field.TEXT, shown, last) : isNamed(Field.TEXT) ? NONE : soleText(last);
     }
 
-    /** The last name on a way that says what stands there: {@code content} in {@code content.rendered}. */
+    /** Returns the last meaningful name on a path, such as {@code content} in {@code content.rendered}. */
     private static String telling(List<String> way) {
         int last = way.size() - 1;
         return way.get(last > 0 && VALUES.contains(way.get(last)) ? last - 1 : last);
     }
 
-    /** The one name that ends like one of a text: {@code post_content}. */
+    /** Finds the only name that ends like a text column, such as {@code post_content}. */
     private static int soleText(List<String> among) {
         List<String> plain = among.stream().map(FieldNames::plain).toList();
         List<String> texts = plain.stream()
@@ -221,7 +221,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return name.isEmpty() ? NONE : first;
     }
 
-    /** What to say when a field is nowhere. */
+    /** Describes a missing field. */
     MalformedDataException missing(Field field, List<String> among) {
         List<String> named = new ArrayList<>(among);
         named.removeIf(String::isBlank);

@@ -9,9 +9,9 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 
 /**
- * What all members of a gzip stream hold (RFC 1952), one after the other. {@link java.util.zip.GZIPInputStream} ends without a
- * word where the next member is damaged or has not arrived yet; here only the end of the stream, or zeros up to it, ends
- * the content. After a {@link DamagedException} reading goes on with the next member that can be found.
+ * Decompresses all members of a gzip stream (RFC 1952). {@link java.util.zip.GZIPInputStream} stops silently if the next member is
+ * damaged or has not arrived yet; this class stops only at the end of the stream, ignoring trailing zeros. After a
+ * {@link DamagedException}, reading continues with the next member found.
  */
 final class GzipMembers extends InputStream {
     private static final int MAGIC_1 = 0x1F;
@@ -23,24 +23,24 @@ final class GzipMembers extends InputStream {
     private static final int COMMENT = 16;
     private static final int RESERVED = 0xE0;
 
-    /** Of a larger member only the end is held. */
+    /** Only the end of a larger member is buffered. */
     private static final int MOST_HELD = 1 << 20;
 
     private final InputStream packed;
     private final Inflater inflater = new Inflater(true);
     private final CRC32 check = new CRC32();
 
-    /** Holds the member that is read, so that after damage others can be found that it seemed to contain. */
+    /** Buffers the current member, so that it can be searched for further members if it proves to be damaged. */
     private byte[] buffer = new byte[1 << 16];
 
-    /** Behind the first byte of that member, or as far back as is still held. */
+    /** The position after the member's first byte, or the earliest position still buffered. */
     private int begin;
 
     private int next;
     private int held;
     private long unpacked;
 
-    /** Of members that have ended. */
+    /** The total for the completed members. */
     private long unpackedBefore;
 
     private boolean inMember;
@@ -92,7 +92,7 @@ final class GzipMembers extends InputStream {
         }
     }
 
-    /** What stands before damage is still given; the next call tells of the damage. */
+    /** Returns the data before any damage first; the next call reports the damage. */
     private int inflate(byte[] into, int from, int length) throws DataFormatException {
         long before = inflater.getBytesWritten();
         try {
@@ -106,7 +106,7 @@ final class GzipMembers extends InputStream {
         }
     }
 
-    /** Reads more behind what is held; false at the end. */
+    /** Appends more input to the buffer, and returns false at the end. */
     private boolean fill() throws IOException {
         if (held == buffer.length && begin == 0 && held < MOST_HELD) {
             buffer = Arrays.copyOf(buffer, 2 * held);
@@ -177,7 +177,7 @@ final class GzipMembers extends InputStream {
         return true;
     }
 
-    /** Whether the byte that was read last begins a member. */
+    /** Returns whether the last byte read begins a member. */
     private boolean isHeader(int first) throws IOException {
         if (first != MAGIC_1) {
             return false;
@@ -207,7 +207,7 @@ final class GzipMembers extends InputStream {
         }
     }
 
-    /** The next search begins behind the first byte of the damaged member, as far as it is still held. */
+    /** Resumes the search after the damaged member's first byte, or at the earliest buffered one. */
     private DamagedException damage() {
         boolean begun = unpacked > unpackedBefore;
         unpackedBefore = unpacked;
@@ -217,7 +217,7 @@ final class GzipMembers extends InputStream {
         return new DamagedException("damaged gzip (after " + unpacked + " decompressed bytes)", begun);
     }
 
-    /** A member that was cut off takes others for its own rest: the search goes on behind its beginning. */
+    /** A truncated member may have consumed later ones, so the search resumes after its start. */
     private IOException truncated() throws IOException {
         inMember = false;
         next = begin;

@@ -19,14 +19,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds id, text and other fields in the JSON objects of one file. The text stands in the field that was asked for, else in
- * one with another usual name, else in an object within the object. What was found in one object is looked for first in the
- * next. Owned by one thread.
+ * Finds the id, text and other fields in the JSON objects of one file. The text is in the requested field, a field with an
+ * alternative name, or a nested object, in that order. The previous object's paths are tried first. Not thread-safe.
  */
 final class JsonFields {
     private static final int DEEPEST = 100;
 
-    /** So many different sets of names in objects are remembered. */
+    /** The number of distinct sets of member names that are cached. */
     private static final int MOST_FORMS = 1000;
 
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
@@ -53,30 +52,30 @@ final class JsonFields {
         this.idName = names.name(Field.ID);
     }
 
-    /** What an object tells; the text is null if it has none, and then {@code wrong} says why. */
+    /** The fields of an object. If the text is null, {@code wrong} gives the reason. */
     record Found(@Nullable String id, @Nullable String text, int start, int end, String wrong) {}
 
-    /** What is wrong with an object whose text is null. */
+    /** The error for an object whose text is null. */
     String nullText() {
         return "field '" + textName + "' is null (expected the text)";
     }
 
-    /** What is wrong with an object that lacks the text. */
+    /** The error for an object without a text. */
     String noText() {
         return "no field '" + textName + "' (expected the text in it; see --text-field)";
     }
 
-    /** Whether an object has no text, or null for it: labelled data may have such. */
+    /** Returns whether the text is missing or null, which labelled data allows. */
     boolean lacksText(Found found) {
         return found.wrong().equals(nullText()) || found.wrong().equals(noText());
     }
 
-    /** How the text is named where that is not as asked for; empty else. */
+    /** The text's field name if it differs from the requested one, or an empty string. */
     String otherText() {
         return String.join(".", otherText);
     }
 
-    /** Finds id and text; {@link MalformedDataException} if this is no JSON object. */
+    /** Finds the id and text. Throws {@link MalformedDataException} if the input is not a JSON object. */
     Found find(String object) {
         Found found = parse(object);
         if (found.text() == null && found.wrong().isEmpty()) {
@@ -165,7 +164,7 @@ final class JsonFields {
         return broken;
     }
 
-    /** The members of an object that count, on the way through it. */
+    /** The relevant members of an object, collected while parsing it. */
     private final class Members {
         private @Nullable String id;
         private @Nullable String innerId;
@@ -202,7 +201,7 @@ final class JsonFields {
             return "field '" + textName + "' is not a string (expected the text" + columns + ")";
         }
 
-        /** A string, or an array that holds a text in parts; null if the value is neither. */
+        /** Reads a string or an array of text parts, or returns null for any other value. */
         private @Nullable Found text(JsonParser parser, JsonToken value) throws IOException {
             int start = (int) parser.currentTokenLocation().getCharOffset();
             String text = parser.getText();
@@ -227,7 +226,7 @@ final class JsonFields {
         }
     }
 
-    /** The way to the text: names of objects and, at last, of the field; empty if there is none. */
+    /** Returns the path of names that leads to the text, or an empty path. */
     private List<String> locate(JsonNode root) {
         List<List<String>> strings = new ArrayList<>();
         Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
@@ -294,7 +293,7 @@ final class JsonFields {
         return value.isTextual() || !JsonParagraphs.of(name, value).isEmpty();
     }
 
-    /** Whether a field says which paragraph of which article an object is; then it holds no text. */
+    /** Returns whether a field identifies the article or paragraph, and so cannot hold the text. */
     private static boolean isPlace(String name, JsonNode object) {
         List<String> place = List.of(Field.ARTICLE.usual(), Field.PARAGRAPH.usual());
         return place.contains(name) && place.stream().allMatch(object::has);
@@ -312,7 +311,7 @@ final class JsonFields {
         }
     }
 
-    /** The wanted fields but the text, as far as an object has them: itself, beside its text, or as metadata. */
+    /** Collects the requested fields other than the text, from the top level, the text's object or the metadata. */
     Map<Field, String> others(String object) {
         Map<Field, String> values = new EnumMap<>(Field.class);
         JsonNode root = tree(object);
@@ -327,7 +326,7 @@ final class JsonFields {
         return values;
     }
 
-    /** The names under which the fields of the last object stood. */
+    /** Returns the field names that the last object used. */
     Map<Field, String> otherNames() {
         return otherNames;
     }

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A text that JSON holds in parts: an array of strings or of objects with a text each, as editors of web sites and extractors
- * store articles. Each part is a paragraph, but for runs of one paragraph, which are of the type {@code text}.
+ * Joins a text that is stored as an array of strings or of objects with a text each, as web editors and extractors write it. Each
+ * part is a paragraph, except that parts of type {@code text} are runs within one paragraph.
  *
  * <pre>
  * ["One.", "Two."]      [{"type": "header", "data": {"text": "One."}}, {"type": "paragraph", "data": {"text": "Two."}}]
@@ -19,7 +19,7 @@ final class JsonParagraphs {
             "text body content paragraphs maintext articlebody articletext fulltext bodytext blocks sections sentences"
                     .split(" ", -1));
 
-    /** Where in a part its text stands. */
+    /** The members that hold the text of a part. */
     private static final Set<String> PARTS = Set.of(
             "summary",
             "lead",
@@ -35,12 +35,12 @@ final class JsonParagraphs {
             "children",
             "items");
 
-    /** What only an article has. */
+    /** Members that only an article has. */
     private static final Set<String> OF_ARTICLES = Set.of("title", "url", "link", "body");
 
     private JsonParagraphs() {}
 
-    /** The text that an array of this name holds; empty if it holds none, or several. */
+    /** Returns the text in an array with this name; empty if it holds no text or several. */
     static String of(String name, JsonNode array) {
         if (!array.isArray()) {
             // Fundus stores a body as a summary followed by sections.

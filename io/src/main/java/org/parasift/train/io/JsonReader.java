@@ -107,7 +107,7 @@ public final class JsonReader extends DataReader {
         }
     }
 
-    /** The record of the object; null if it holds others, which are next. */
+    /** Returns the object's record, or null if it is a wrapper whose records come next. */
     private @Nullable DataRecord object() {
         String text = decoded();
         String line = text.replace('\n', ' ').replace('\r', ' ');
@@ -149,12 +149,12 @@ public final class JsonReader extends DataReader {
                 && nesting.others(object, path).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
     }
 
-    /** A record out of an object that holds several. */
+    /** Creates a record from one of several rows in an object. */
     private DataRecord part(String line) {
         return record(line, fields.find(line), line);
     }
 
-    /** The record of an object, which stands in the file as {@code original}, line breaks and all. */
+    /** Creates the record of an object; {@code original} is its source, including line breaks. */
     private DataRecord record(String line, JsonFields.Found located, String original) {
         reportNested(line);
         JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(line, located) : located;
@@ -288,14 +288,14 @@ public final class JsonReader extends DataReader {
         return row;
     }
 
-    /** Says once where a field is read from, if that is another name than was asked for. */
+    /** Reports once that a field is read from an alternative name. */
     private void tell(Field field, String name) {
         if (!name.isEmpty() && !name.equals(told.put(field, name))) {
             options.fields().notice(field, name).ifPresent(notice -> notices.add(notice, options.name()));
         }
     }
 
-    /** The number that names a record: in an array its own, else that of its line. */
+    /** Returns a record's number: its position in an array, or else its line. */
     private long place() {
         return objects.isInArray() || isPart ? ++elements : objects.line();
     }
@@ -308,7 +308,7 @@ public final class JsonReader extends DataReader {
         return new DataRecord(objects.line(), place(), values, wrong, Optional.empty(), isPart ? "" : source());
     }
 
-    /** The bytes of what is no record, and of what stands before it, in Base64. */
+    /** Returns unreadable input and the bytes before it in Base64. */
     private String source() {
         ByteArrayOutputStream source = new ByteArrayOutputStream();
         source.writeBytes(objects.takeBetween().getBytes(StandardCharsets.UTF_8));

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Records that stand together in one JSON object: by column, as pandas and others write tables, or by key.
+ * Splits a JSON object that holds several records, by column as pandas writes tables, or by key.
  *
  * <pre>
  * {"text": {"0": "…", "1": "…"}, "label": {"0": "a", "1": "b"}}      {"text": ["…", "…"], "label": ["a", "b"]}
@@ -17,7 +17,7 @@ import java.util.List;
 final class JsonRows {
     private JsonRows() {}
 
-    /** The records, an object each; none if the object is a record itself or something else. */
+    /** Returns one object per record, or none if the object is not such a table. */
     static List<ObjectNode> of(JsonNode object, FieldNames names) {
         List<String> members = names(object);
         boolean hasText = names.find(Field.TEXT, members) >= 0;
@@ -38,7 +38,7 @@ final class JsonRows {
         return names;
     }
 
-    /** Whether all members have the same numbers as keys, or are equally long arrays. One array alone is a text of paragraphs. */
+    /** Returns whether all members have the same numeric keys or are arrays of equal length. A single array is a list of paragraphs. */
     private static boolean isColumns(JsonNode object, JsonNode first) {
         List<String> keys = names(first);
         boolean numbers = !keys.isEmpty() && keys.stream().allMatch(JsonRows::isNumber);
@@ -92,7 +92,7 @@ final class JsonRows {
         return index >= 0 && !row.path(names(row).get(index)).path(0).has("title");
     }
 
-    /** The members with their keys as ids, unless those are mere numbers; none if one of them has no text or there is but one. */
+    /** Returns the members, with non-numeric keys as ids. Returns none if there is only one member or any lacks a text. */
     private static List<ObjectNode> byKey(JsonNode object, FieldNames names) {
         List<ObjectNode> rows = new ArrayList<>();
         for (String key : names(object)) {

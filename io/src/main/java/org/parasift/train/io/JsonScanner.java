@@ -3,15 +3,14 @@ package org.parasift.train.io;
 import java.util.BitSet;
 
 /**
- * Finds where a JSON object ends, over any number of lines and pieces, without parsing it. It gives up as soon as what
- * follows can't belong to the object, so that one that is cut off takes none of the others with it. One scanner is for one
- * object.
+ * Finds the end of one JSON object across lines and buffers, without parsing it. It stops as soon as the input cannot continue the
+ * object, so a truncated object does not consume the following ones.
  */
 final class JsonScanner {
-    /** The object goes on behind the piece. */
+    /** The object continues after this piece. */
     static final int MORE = -1;
 
-    /** There is no object. */
+    /** The input is not an object. */
     static final int BROKEN = -2;
 
     private static final int DEEPEST = 1000;
@@ -22,7 +21,7 @@ final class JsonScanner {
     private boolean inString;
     private boolean escaped;
 
-    /** The index after the closing brace; {@link #MORE} or {@link #BROKEN}. */
+    /** Returns the index after the closing brace, {@link #MORE} or {@link #BROKEN}. */
     int end(byte[] bytes, int from, int to) {
         for (int i = from; i < to; i++) {
             byte b = bytes[i];

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Cuts a stream into JSON objects, one a line, over several lines, or in an array, and remembers what stands between them. Each
- * begins where its window does.
- * What is no object takes the rest of its line, and the next line begins anew.
+ * Splits a stream into JSON objects, whether one per line, pretty-printed or in an array, and keeps the text between them. Each
+ * object starts at the beginning of the window. Invalid input extends to the end of its line.
  */
 final class JsonSplitter {
     private static final int BYTE_ORDER_MARK = 3;
@@ -19,16 +18,16 @@ final class JsonSplitter {
     /** Each level of wrappers parses its contents again, so their depth is limited. */
     private static final int DEEPEST = 32;
 
-    /** Stands before each object in a JSON text sequence (RFC 7464). */
+    /** Precedes each object in a JSON text sequence (RFC 7464). */
     private static final byte RECORD_SEPARATOR = 0x1E;
 
-    /** What {@link #advance} has found. */
+    /** The result of {@link #advance}. */
     enum Piece {
-        /** An object, or a line that holds none. */
+        /** An object, or a line without one. */
         OBJECT,
-        /** One that is too large to be held; it has been passed. */
+        /** An oversized object, which has been skipped. */
         TOO_LARGE,
-        /** Nothing more. */
+        /** The end of the input. */
         END
     }
 
@@ -47,7 +46,7 @@ final class JsonSplitter {
 
     private record Wrapper(long base, Iterator<Integer> starts, long end) {}
 
-    /** The objects of a file, and what stands before it. */
+    /** Creates a splitter for a file, given the text that precedes it. */
     JsonSplitter(ByteWindow window, RecordOptions options, Notices notices, String before) {
         this.window = window;
         this.largest = options.largest();
@@ -57,7 +56,7 @@ final class JsonSplitter {
         this.between.append(before);
     }
 
-    /** Goes to the next object, past the one before. */
+    /** Advances to the next object. */
     Piece advance() throws IOException {
         return advance(() -> false);
     }
@@ -118,7 +117,7 @@ final class JsonSplitter {
         return Piece.TOO_LARGE;
     }
 
-    /** Passes what is no object: blanks, commas, and the bracket of an array of objects. */
+    /** Skips whitespace, commas and the brackets of an array of objects. */
     private void passBetween() throws IOException {
         int at = 0;
         int bracket = -1;
@@ -157,7 +156,7 @@ final class JsonSplitter {
         return b == ' ' || b == '\t' || b == '\n' || b == '\r' || b == RECORD_SEPARATOR;
     }
 
-    /** Whether a byte order mark stands there, as where files were joined. */
+    /** Tests for a byte order mark, which concatenated files may contain. */
     private boolean isMark(int at) {
         byte[] bytes = window.bytes();
         int i = window.start() + at;
@@ -167,7 +166,7 @@ final class JsonSplitter {
                 && bytes[i + 2] == (byte) 0xBF;
     }
 
-    /** Whether a line begins there that people write around JSON: a comment, or the fence of a block in Markdown. */
+    /** Tests for the start of a comment line or a Markdown code fence. */
     private boolean isComment(int at) throws IOException {
         while (window.size() < at + 3 && window.fill()) {}
         String start = new String(
@@ -180,7 +179,7 @@ final class JsonSplitter {
         return b == '\n' || b == '\r';
     }
 
-    /** Remembers so many bytes as standing between objects. */
+    /** Records this many bytes as text between objects. */
     private void pass(int count) {
         int start = window.start();
         line += lines(start, start + count);
@@ -196,7 +195,7 @@ final class JsonSplitter {
         return lines;
     }
 
-    /** How many bytes there are to the end of the line, without a line end; one too many if they are too many. */
+    /** Returns the number of bytes before the line terminator, or the limit plus one if there are too many. */
     private int endOfLine() throws IOException {
         int at = 0;
         while (at < window.size() || (at <= largest && window.fill())) {
@@ -210,7 +209,7 @@ final class JsonSplitter {
         return at;
     }
 
-    /** Where the line ends, behind its line end, if nothing but blanks follows the object; else where the object ends. */
+    /** Returns the index after the line terminator if only whitespace follows the object, or else the object's end. */
     private int afterLineEnd() throws IOException {
         int at = objectSize;
         while (at < window.size() || window.fill()) {
@@ -225,7 +224,7 @@ final class JsonSplitter {
         return at;
     }
 
-    /** Passes over an object of which a scanner has seen all that there is. */
+    /** Skips the rest of an object whose buffered part has been scanned. */
     private Piece passObject(JsonScanner scanner) throws IOException {
         int end;
         do {
@@ -240,7 +239,7 @@ final class JsonSplitter {
         return tooLarge();
     }
 
-    /** Passes over the rest of a line. */
+    /** Skips the rest of a line. */
     private Piece passLine() throws IOException {
         do {
             between.setLength(0);
@@ -284,22 +283,22 @@ final class JsonSplitter {
         return depth > 0 || !wrappers.isEmpty();
     }
 
-    /** Where the object ends. */
+    /** Returns the end of the object. */
     int end() {
         return window.start() + objectSize;
     }
 
-    /** Where its line ends, if nothing follows it there, or the object. */
+    /** Returns the end of the object's line, or of the object if more follows on that line. */
     int next() {
         return window.start() + size;
     }
 
-    /** The line where the object begins, counted from 1. */
+    /** Returns the line where the object begins, counted from 1. */
     long line() {
         return pieceLine;
     }
 
-    /** What stands before the object, or at the end of the file; forgotten once it is taken. */
+    /** Returns and clears the text before the object, or at the end of the file. */
     String takeBetween() {
         String taken = between.toString();
         between.setLength(0);

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
  * URL, the source field, and the first folder whose name is not a number.
  */
 public final class Site {
-    /** As {@link FieldNames#plain} gives them, the surest first. */
+    /** Field names as {@link FieldNames#plain} returns them, in order of preference. */
     private static final List<String> NAMES = List.of("site", "domain", "sourcedomain", "hostname", "website");
 
     private static final List<String> ADDRESSES =
             List.of("url", "link", "uri", "permalink", "articleurl", "pageurl", "sourceurl");
 
-    /** The name of a collection rather than of a site, if the record has an address, too. */
+    /** This field names a collection rather than a site if the record also has a URL. */
     private static final String SOURCE = "source";
 
     private static final Pattern HOST =

@@ -76,7 +76,7 @@ public final class Suggestion {
                     .map(name -> typed.resolveSibling(name).resolve(rest).normalize())
                     .filter(Files::exists);
         } catch (IOException | UncheckedIOException | InvalidPathException e) {
-            return Optional.empty(); // a folder that may not be listed has no names to offer
+            return Optional.empty(); // an unreadable folder gives no suggestions
         }
     }
 
@@ -90,7 +90,7 @@ public final class Suggestion {
         return likely.map(name -> "did you mean " + name + "? ").orElse("");
     }
 
-    /** How many letters are missing, too many, wrong, or swapped with the next one. */
+    /** Returns the edit distance, counting insertions, deletions, substitutions and transpositions. */
     private static int distance(String a, String b) {
         int[][] errors = new int[a.length() + 1][b.length() + 1];
         for (int i = 0; i <= a.length(); i++) {

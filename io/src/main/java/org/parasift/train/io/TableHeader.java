@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
- * The header of a table, and with it what separates the values: the separator between which the names of the wanted columns
- * stand. Blank lines, a title and a line such as {@code sep=;} may stand above it.
+ * A table's header and separator. The separator is the one that yields the requested column names. Blank lines, a title and a line
+ * such as {@code sep=;} may precede the header.
  *
- * @param separator 0 if there is one column only
- * @param names of the columns
- * @param row cuts the rows below
- * @param line behind the header, counted from 1
- * @param title whether something else than blank lines stands above it
+ * @param separator 0 if there is only one column
+ * @param names the column names
+ * @param row splits the remaining rows
+ * @param line the line after the header, counted from 1
+ * @param title whether anything but blank lines precedes the header
  */
 record TableHeader(char separator, List<String> names, RowSplitter row, long line, boolean title) {
     private static final String SEPARATORS = ",;\t|";
 
-    /** So many rows at the beginning may hold the header. */
+    /** The number of rows searched for the header. */
     private static final int ROWS = 30;
 
     private static final int HEAD = 1 << 16;
@@ -29,9 +29,9 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?[,;\t|]*", Pattern.CASE_INSENSITIVE);
 
     /**
-     * Finds the header and passes it. Waits for more than one line only if the first has no column for the text.
+     * Finds and consumes the header. It waits for further lines only if the first has no text column.
      *
-     * @throws MalformedDataException if a column that must be there is not
+     * @throws MalformedDataException if a required column is missing
      */
     static TableHeader find(ByteWindow window, FieldNames fields) throws IOException {
         while (true) {
@@ -69,10 +69,10 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
     }
 
     /**
-     * A row that may be the header.
+     * A candidate header row.
      *
-     * @param known how many of the wanted columns it names
-     * @param first whether nothing but blank rows stands above it
+     * @param known the number of requested columns that it names
+     * @param first whether only blank rows precede it
      */
     private record Candidate(char separator, int start, long line, List<String> names, int known, boolean first) {
         static final Candidate NONE = new Candidate(',', 0, 0, List.of(), -1, false);
@@ -81,7 +81,7 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             return known != other.known ? known > other.known : names.size() > other.names.size();
         }
 
-        /** Whether it needs no look at the rows below. */
+        /** Returns whether this is the header regardless of later rows. */
         boolean isSure() {
             return first && known > 0;
         }
@@ -102,7 +102,7 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
         }
     }
 
-    /** The likeliest header with one separator; the first row that is not blank if no row names a text. */
+    /** Returns the most likely header for a separator, or the first non-blank row if none names a text column. */
     private static Candidate find(ByteWindow window, FieldNames fields, char separator) {
         RowSplitter row = new RowSplitter(separator);
         Candidate best = Candidate.NONE;

@@ -17,7 +17,7 @@ import org.parasift.train.io.RowSplitter.Quotes;
  * text becomes a failed record. Only quotes that cannot be interpreted end the file.
  */
 public final class TableReader extends DataReader {
-    /** A row is compared with the header if it has at most so many bytes for each char of a name and for each column. */
+    /** A row is compared with the header only if it has at most this many bytes per column and per char of the names. */
     private static final int BYTES_PER_CHAR = 4;
 
     private static final int QUOTES_AND_SEPARATOR = 4;
@@ -94,7 +94,7 @@ public final class TableReader extends DataReader {
         return columns.containsKey(field);
     }
 
-    /** How many columns there are up to the last one with a name. */
+    /** The number of columns up to the last named one. */
     private static int named(List<String> names) {
         int named = names.size();
         while (named > 0 && names.get(named - 1).isBlank()) {
@@ -157,7 +157,7 @@ public final class TableReader extends DataReader {
         }
     }
 
-    /** Cuts the next row; false if there is none, or none that is small enough to be held. */
+    /** Splits the next row. Returns false at the end or if the row is too large. */
     private boolean split() throws IOException {
         while (window.size() == 0 || !cut(Quotes.STRICT)) {
             if (window.size() > options.largest() || (!window.fill() && window.size() == 0)) {
@@ -174,7 +174,7 @@ public final class TableReader extends DataReader {
         return row.split(window.bytes(), window.start(), window.end(), window.ended(), quotes);
     }
 
-    /** Cuts a row whose quotes are not as in RFC 4180 in the way that gives all columns. */
+    /** Splits a row whose quoting violates RFC 4180, in the way that yields all columns. */
     private void reinterpret() {
         String wrong = row.wrong();
         if (wrong.equals(RowSplitter.NEVER_ENDS)) {
@@ -208,7 +208,7 @@ public final class TableReader extends DataReader {
         return false;
     }
 
-    /** Whether a row repeats the header, as where tables were put together. */
+    /** Returns whether a row repeats the header, as in concatenated tables. */
     private boolean isHeader() {
         List<String> names = header.names();
         if (row.count() != names.size() || row.end() - window.start() > longestHeader) {
@@ -223,7 +223,7 @@ public final class TableReader extends DataReader {
         return true;
     }
 
-    /** Whether a row has no value at all, or is a line drawn below the header. In a table of one column an empty value in quotes is one. */
+    /** Returns whether a row is blank or a rule below the header. In a single-column table, a quoted empty value is not blank. */
     private boolean isEmpty() {
         if (width > 1 && isLine()) {
             return true;
@@ -236,7 +236,7 @@ public final class TableReader extends DataReader {
         return true;
     }
 
-    /** Whether a row is drawn: {@code |---|---|}, {@code ----+-----}, or {@code ```} behind a block of Markdown. */
+    /** Returns whether a row is decoration: {@code |---|---|}, {@code ----+-----} or a closing Markdown code fence. */
     private boolean isLine() {
         byte[] bytes = window.bytes();
         int dashes = 0;
@@ -249,14 +249,14 @@ public final class TableReader extends DataReader {
         return dashes > 2;
     }
 
-    /** What is wrong with the number of values; empty if nothing. */
+    /** Describes a wrong number of values, or returns an empty string. */
     private String wrongCount() {
         int count = row.count();
         while (count > width && row.isBlank(window.bytes(), count - 1)) {
-            count--; // separators behind the last value
+            count--; // trailing separators
         }
         if (count < width && count >= named + shift) {
-            return ""; // what is missing stands below columns without a name
+            return ""; // only unnamed columns are missing
         }
         if (number == 0 && count == width + 1 && isRowName()) {
             shift = 1; // R names its rows, but not the column with their names
@@ -276,7 +276,7 @@ public final class TableReader extends DataReader {
         return first.matches("[0-9]+") && (header.separator() == '\t' || row.isQuoted(0));
     }
 
-    /** The record of the row that was cut last, which is passed; its first values, so many, can be relied on. */
+    /** Consumes the current row and returns its record. Only the given number of leading values is reliable. */
     private DataRecord record(long begin, String reason, int whole) {
         number++;
         String wrong = reason;
@@ -324,7 +324,7 @@ public final class TableReader extends DataReader {
         return new TableRow(layout, cells, List.of(), source);
     }
 
-    /** All columns of a row that have a name. */
+    /** Returns the named columns of a row. */
     private JsonObject object(Map<Field, String> values, long begin) {
         StringBuilder json = new StringBuilder("{");
         int textStart = 0;
@@ -353,7 +353,7 @@ public final class TableReader extends DataReader {
         return value;
     }
 
-    /** Passes over a row that is too large to be held; what stands before the value where it was cut is known. */
+    /** Skips an oversized row. Only the values before the oversized one are known. */
     private DataRecord tooLarge() throws IOException {
         long begin = line;
         RowEnd rest = new RowEnd(header.separator());

@@ -93,7 +93,7 @@ public final class TextDecoder {
     public String decode(byte[] bytes, int from, int to, long offset) {
         String text = new String(bytes, from, to - from, StandardCharsets.UTF_8);
         guessed = false;
-        // A text may hold U+FFFD itself, so this is only where to look more closely.
+        // A text may contain U+FFFD itself, so finding one only triggers a closer check.
         if (text.indexOf('\uFFFD') < 0 && text.indexOf('\0') < 0) {
             return text;
         }
@@ -118,7 +118,7 @@ public final class TextDecoder {
         return shown;
     }
 
-    /** How many lines end in a part of a text. */
+    /** Counts the line ends in part of a text. */
     static long lines(byte[] bytes, int from, int to) {
         long lines = 0;
         for (int i = from; i < to; i++) {
@@ -133,7 +133,7 @@ public final class TextDecoder {
                 : String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
     }
 
-    /** Where the first byte stands that is NUL or not UTF-8; -1 if there is none. */
+    /** Returns the index of the first NUL or invalid UTF-8 byte, or -1. */
     private static int firstMalformed(byte[] bytes, int from, int to) {
         ByteBuffer in = ByteBuffer.wrap(bytes, from, to - from);
         CharBuffer out = CharBuffer.allocate(Math.min(1 << 13, to - from + 1));

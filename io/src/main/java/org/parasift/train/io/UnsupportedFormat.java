@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Recognizes unsupported file formats and suggests how to convert them. */
 public final class UnsupportedFormat {
-    /** How a file begins, what stands somewhere behind that, what it is, and what is expected. */
+    /** A file signature, a later marker, the format's description and the conversion hint. */
     private record Format(String start, String within, String found, String expected) {}
 
     private static final List<Format> FORMATS = List.of(
@@ -45,7 +45,7 @@ public final class UnsupportedFormat {
             new Format("GIF8", "", "an image", "text"),
             new Format("\u0093NUMPY", "", "a NumPy array", "text; save it as CSV"));
 
-    /** Where in a tar archive, which begins with a name, its sign stands. */
+    /** The offset of the signature in a tar archive, which begins with a file name. */
     private static final int TAR_MAGIC = 257;
 
     private UnsupportedFormat() {}

@@ -3,8 +3,8 @@ package org.parasift.train.io;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Whether bytes that are not UTF-8 look like windows-1252, the set that Western spreadsheets and editors write. Text in
- * another set betrays itself there by signs that no language of Western Europe has:
+ * Detects whether bytes that are not UTF-8 look like windows-1252, which Western spreadsheets and editors write. Text in other
+ * charsets decodes to patterns that no Western European language has:
  *
  * <pre>
  * Cyrillic, Greek, Chinese …   three letters beyond ASCII in a row, or more such letters than others
@@ -15,7 +15,7 @@ import java.nio.charset.StandardCharsets;
 final class WesternText {
     private static final int LONGEST_RUN = 2;
 
-    /** Signs that stand within words: the two apostrophes, dashes, an ellipsis, blanks and hyphens that are never shown. */
+    /** Symbols that occur within words: apostrophes, dashes, the ellipsis, and invisible spaces and hyphens. */
     private static final String WITHIN_WORDS = "\u2018\u2019\u2013\u2014\u2026\u00A0\u00AD\u00B4\u00B7";
 
     private static final char[] CHARS = chars();
@@ -61,7 +61,7 @@ final class WesternText {
         return letters <= ascii;
     }
 
-    /** Whether a char of several bytes begins here that is UTF-8 as it stands. */
+    /** Returns whether a valid multi-byte UTF-8 sequence begins here. */
     private static boolean isUtf8(byte[] bytes, int at, int to) {
         int length = Integer.numberOfLeadingZeros(~(bytes[at] << 24));
         if (length < 2 || length > 4 || at + length > to) {

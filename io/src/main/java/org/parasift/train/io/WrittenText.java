@@ -25,7 +25,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
     private static final Pattern LIST = Pattern.compile("(?s)\\s*+\\[\\s*+['\"].*['\"]\\s*+,?+\\s*+\\]\\s*+");
     private static final Pattern PYTHON_HEX = Pattern.compile("\\\\x([0-9a-f]{2})");
 
-    /** Not the beginning of a name in a Windows path. */
+    /** Excludes the start of a name in a Windows path. */
     private static final Pattern LINE_END = Pattern.compile("\\\\n(?=\\\\|$|[^\\p{Ll}_])");
 
     /**
@@ -66,7 +66,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
         }
     }
 
-    /** The text of a value without quotes between tabs. */
+    /** Converts an unquoted TSV value. */
     String ofTabs(String value, long line) {
         if (value.indexOf("\\n") < 0 || !LINE_END.matcher(value).find()) {
             return of(value, line);

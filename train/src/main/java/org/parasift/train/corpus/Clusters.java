@@ -24,7 +24,7 @@ public final class Clusters {
     static final int COMMON = 16;
     static final int NEXT = 4;
 
-    /** Shingles are computed in parallel for so many articles at a time. */
+    /** The number of articles whose shingles are computed in one parallel batch. */
     private static final int AT_ONCE = 1024;
 
     /** The low bits of an entry hold the article; the high bits are enough of the hash to tell shingles apart. */
@@ -34,7 +34,7 @@ public final class Clusters {
 
     private final int[] parent;
 
-    /** Articles each of which is a cluster of its own until it is joined with others. */
+    /** Creates one cluster per article. */
     Clusters(int articles) {
         if (articles > ARTICLE_MASK) {
             throw new IllegalArgumentException(articles + " articles, at most " + ARTICLE_MASK);
@@ -94,7 +94,7 @@ public final class Clusters {
         return clusters.first();
     }
 
-    /** For each article the first one of its cluster. */
+    /** Returns the first article of each article's cluster. */
     int[] first() {
         int[] first = new int[parent.length];
         Arrays.setAll(first, this::root);
@@ -107,7 +107,7 @@ public final class Clusters {
         int common;
     }
 
-    /** What two articles share, for all pairs that share a rare shingle and for neighbours among those with a common one. */
+    /** Counts shared shingles for all pairs with a rare shingle, and for neighbours among the articles with a common one. */
     private static Map<Long, Shared> shared(long[] entries, int size) {
         Map<Long, Shared> shared = new HashMap<>();
         int end;

@@ -13,17 +13,17 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableReader;
 
-/** A small table without texts, read whole; a row that is not as it should be is an error. */
+/** Reads a small table without texts into memory. A malformed row is an error. */
 final class CsvTable {
     private CsvTable() {}
 
     /**
      * Reads a file row by row.
      *
-     * @param columns that it must have, by what they hold
-     * @param rows take a record, or say with a {@link MalformedDataException} what is wrong with it
-     * @return SHA-256 of the file
-     * @throws InputException if a column is missing or a row has not one value for each
+     * @param columns the names of the required columns, by field
+     * @param rows receives each record, and may reject it with a {@link MalformedDataException}
+     * @return the file's SHA-256 hash
+     * @throws InputException if a column is missing or a row has the wrong number of values
      * @throws IOException if reading fails
      */
     static String read(Path file, Map<Field, String> columns, Consumer<DataRecord> rows) throws IOException {

@@ -20,12 +20,12 @@ public final class Hashes {
         return sha256().digest(bytes);
     }
 
-    /** SHA-256 of all that was read from a stream, in hexadecimal digits; ask once. */
+    /** Returns the hexadecimal SHA-256 hash of everything read from a stream. Call it only once. */
     static String sha256(DigestInputStream read) {
         return HexFormat.of().formatHex(read.getMessageDigest().digest());
     }
 
-    /** A stream whose bytes are hashed as they are read. To close it does nothing, so that the rest can still be read. */
+    /** Hashes a stream as it is read. Closing it does nothing, so that the rest can still be read. */
     static DigestInputStream hashing(InputStream in) {
         return new DigestInputStream(in, sha256()) {
             @Override

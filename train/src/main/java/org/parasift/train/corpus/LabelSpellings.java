@@ -15,22 +15,22 @@ import java.util.stream.Stream;
  * equals {@code 1}, because pandas writes integer columns with gaps as floats.
  */
 final class LabelSpellings {
-    /** Labels whose spelling other parts of the program know. */
+    /** Labels with a fixed spelling. */
     private static final List<String> KNOWN = List.of("on-topic", "spam");
 
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]+\\.0+");
 
     private final Map<String, String> byPlain = new HashMap<>();
 
-    /** What has been asked for: a table has few labels and many rows. */
+    /** Caches results, since a table has few labels and many rows. */
     private final Map<String, String> known = new HashMap<>();
 
-    /** That of given labels. */
+    /** Uses the spellings of the given labels. */
     LabelSpellings(Iterable<String> labels) {
         labels.forEach(label -> byPlain.putIfAbsent(plain(label), label));
     }
 
-    /** The commonest of each label's spellings, the first by letters if several are, unless it is a known one. */
+    /** Uses each label's fixed spelling, or else its most frequent one; ties are broken alphabetically. */
     static LabelSpellings commonest(Stream<String> labels) {
         Map<String, Integer> counts = new TreeMap<>();
         labels.forEach(label -> counts.merge(label, 1, Integer::sum));
@@ -43,7 +43,7 @@ final class LabelSpellings {
         return spellings;
     }
 
-    /** The one spelling of a label; the label itself if there is no other. */
+    /** Returns the canonical spelling of a label, or the label itself. */
     String of(String label) {
         return known.computeIfAbsent(label, asked -> byPlain.getOrDefault(plain(asked), asked));
     }

@@ -26,11 +26,11 @@ import org.parasift.train.io.RecordOptions;
  * in strict mode. An unlabelled paragraph is kept as context.
  */
 final class LabelledRows {
-    /** A row; {@code text} is empty if it stands elsewhere. A text of its own is an article with a number for a name. */
+    /** A row; {@code text} is empty if it is stored elsewhere. A standalone text is an article named by its number. */
     record Row(
             long line, String article, int paragraph, String label, String text, String kind, Sure sure, String site) {}
 
-    /** What R, pandas, spreadsheets and databases write for a value that is missing. */
+    /** Missing-value markers of R, pandas, spreadsheets and databases. */
     private static final Set<String> MISSING = Set.of("NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
 
     private final String file;
@@ -54,7 +54,7 @@ final class LabelledRows {
         this.beside = beside;
     }
 
-    /** Reads a file to its end; one {@code beside} the texts need not repeat them. */
+    /** Reads a whole file. One that is stored {@code beside} the texts need not repeat them. */
     static LabelledRows read(InputStream in, String file, CorpusOptions options, boolean beside) throws IOException {
         CsvColumns columns = options.columns();
         LabelledRows all = new LabelledRows(file, options, beside);
@@ -131,7 +131,7 @@ final class LabelledRows {
         }
     }
 
-    /** Ends the reading unless the user has said that what cannot be read is left out. */
+    /** Fails on an unreadable record, unless the options are lenient. */
     private void fail(MalformedDataException wrong) {
         if (!options.lenient() || options.strict()) {
             throw wrong;
@@ -139,7 +139,7 @@ final class LabelledRows {
         notices.skip("a record that cannot be read", ": " + wrong.getMessage(), file + ":" + wrong.line());
     }
 
-    /** Takes a row in; false if it is left out. */
+    /** Adds a row, and returns false if it is skipped. */
     private boolean add(DataRecord record, String article, int paragraph) {
         String written = SeveralLabels.unwrap(ParagraphSplitter.trim(record.text(Field.LABEL)));
         String label = MISSING.contains(written) && !options.naIsLabel() ? "" : written;

@@ -11,12 +11,12 @@ import org.parasift.token.Tokens;
  * paragraph. A paragraph with fewer words is one shingle, so that copies of short texts are found too.
  */
 final class Shingles {
-    /** Words in a shingle. Two texts seldom have eight in a row in common by chance. */
+    /** The words per shingle. Unrelated texts rarely share eight consecutive words. */
     static final int WORDS = 8;
 
     private static final long FACTOR = 0x9E3779B97F4A7C15L;
 
-    /** For a new one for each of many short texts takes longer than to fill it. */
+    /** Reused, because for short texts allocation takes longer than filling it. */
     private static final ThreadLocal<TokenizedArticle> ROOM = ThreadLocal.withInitial(TokenizedArticle::new);
 
     private Shingles() {}

@@ -21,7 +21,7 @@ import org.parasift.text.Article;
 public final class Sketches {
     private static final int SIZE = 16;
 
-    /** The fewest common hashes, each of 32 bits, that are no chance; shorter sketches must agree entirely. */
+    /** The minimum number of shared 32-bit hashes that rules out chance. Shorter sketches must match entirely. */
     private static final int ENOUGH = 4;
 
     private final SortedMap<String, int[]> sketches;

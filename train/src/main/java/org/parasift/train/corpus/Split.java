@@ -23,12 +23,12 @@ import org.parasift.text.Article;
  * @param groups the number of groups that were distributed over the folds
  */
 public record Split(String name, List<List<Example>> parts, int groups) {
-    /** Up to so many groups each is a part of its own. */
+    /** With at most this many groups, each is its own fold. */
     private static final int LEAVE_ONE_OUT = 10;
 
     private static final int FOLDS = 5;
 
-    /** A line that stands in so many articles is taken for one that the site adds. */
+    /** A line that appears in this many articles counts as boilerplate. */
     private static final int RECURS = 3;
 
     public Split {
@@ -54,7 +54,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return grouped("article", corpus, stories(corpus), seed);
     }
 
-    /** For each article the first one of its cluster, when lines that recur tie none together. */
+    /** Returns the first article of each article's cluster, ignoring recurring lines. */
     static int[] stories(Corpus corpus) {
         Map<String, Integer> articles = new HashMap<>();
         for (Article article : corpus.articles()) {
@@ -66,7 +66,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return Clusters.of(stories, false);
     }
 
-    /** An article without the lines that {@value #RECURS} articles or more have; the whole article, if that leaves less than half. */
+    /** Removes the lines that appear in {@value #RECURS} or more articles, unless less than half of the article would remain. */
     private static Article story(Article article, Map<String, Integer> articles) {
         List<String> own = lines(article)
                 .filter(line -> articles.getOrDefault(line, 0) < RECURS)
@@ -87,7 +87,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return grouped("site", corpus, sites(corpus, Clusters.of(corpus.articles(), false)), seed);
     }
 
-    /** For each article the first one of its site, which is the same for sites that share a cluster. */
+    /** Returns the first article of each article's site. Sites that share a cluster are merged. */
     static int[] sites(Corpus corpus, int[] cluster) {
         Map<String, String> siteOf = new HashMap<>();
         corpus.examples().forEach(row -> siteOf.putIfAbsent(row.article().id(), row.site()));
@@ -164,9 +164,9 @@ public record Split(String name, List<List<Example>> parts, int groups) {
     }
 
     /**
-     * Deals groups to parts, each to the one with fewest rows of its stratum so far, or of those the one with fewest rows at all.
+     * Assigns each group to the fold with the fewest rows of its stratum, breaking ties by total rows.
      *
-     * @return the rows that count by part, in the order of the corpus; no part is empty
+     * @return the counted rows of each fold, in corpus order; no fold is empty
      */
     private static List<List<Example>> deal(Corpus corpus, Collection<List<List<Example>>> strata, int count) {
         Map<String, Integer> partOf = new HashMap<>();
@@ -195,7 +195,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         return List.copyOf(parts.values());
     }
 
-    /** The rows that count, by group, groups in the order of the corpus. */
+    /** Returns the counted rows of each group, in corpus order. */
     private static Map<Integer, List<Example>> groups(Corpus corpus, int[] groupOf) {
         Map<String, Integer> groupOfId = new HashMap<>();
         for (int a = 0; a < groupOf.length; a++) {

@@ -22,7 +22,7 @@ import org.parasift.train.corpus.SamplingUnits;
 public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differing) {
     private static final int ROUNDS = 2000;
 
-    /** With fewer articles an interval says nothing. */
+    /** The minimum number of articles for an interval. */
     private static final int FEWEST = 5;
 
     public Agreement {

@@ -101,13 +101,13 @@ public enum Baselines {
         return end > 0 && ".!?…".indexOf(text.charAt(end - 1)) >= 0;
     }
 
-    /** Whether a text has so many runs of characters that are not white space. */
+    /** Returns whether a text has at least this many whitespace-separated words. */
     private static boolean hasWords(int enough, String text) {
         int words = 0;
         boolean inside = false;
         for (int i = 0; i < text.length() && words < enough; i++) {
             char c = text.charAt(i);
-            // Most are none, and are told at once.
+            // Fast path for characters that are not whitespace.
             boolean space = (c <= ' ' || c > '~') && (Character.isWhitespace(c) || Character.isSpaceChar(c));
             if (!space && !inside) {
                 words++;

@@ -7,16 +7,16 @@ import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * How far figures vary from sample to sample: they are computed again and again for as many articles, drawn with replacement.
- * Whole articles are drawn, since paragraphs of one article resemble each other.
+ * Estimates the sampling variation of metrics by resampling with replacement. Whole articles are drawn, because their paragraphs are
+ * correlated.
  */
 final class Bootstrap {
-    /** So many rounds are computed side by side; more would need memory for their draws. */
+    /** The number of rounds computed in one parallel batch, which bounds the memory for their draws. */
     private static final int AT_ONCE = 16;
 
     private final int rounds;
 
-    /** Of each figure its values in all rounds, ascending. */
+    /** The sorted values of each metric over all rounds. */
     private final double[][] drawn;
 
     /** @param figures of one round, given how often each article was drawn; always as many, and asked for by several threads */
@@ -25,10 +25,10 @@ final class Bootstrap {
     }
 
     /**
-     * The same draws, counted by groups of articles that the figures do not tell apart.
+     * Makes the same draws, counted by groups of articles that are equivalent for the metrics.
      *
-     * @param groupOf each article, from 0 to {@code groups} - 1
-     * @param figures of one round, given how many articles of each group were drawn
+     * @param groupOf the group of each article, from 0 to {@code groups} - 1
+     * @param figures computes one round's metrics from the number of draws in each group
      */
     Bootstrap(
             int articles,
@@ -73,12 +73,12 @@ final class Bootstrap {
         }
     }
 
-    /** Where 95 % of a figure's values begin. */
+    /** Returns the lower end of a metric's 95% interval. */
     double low(int figure) {
         return drawn[figure][(int) (rounds * 0.025)];
     }
 
-    /** Where 95 % of a figure's values end. */
+    /** Returns the upper end of a metric's 95% interval. */
     double high(int figure) {
         return drawn[figure][(int) (rounds * 0.975) - 1];
     }

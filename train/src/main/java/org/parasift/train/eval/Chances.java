@@ -12,13 +12,13 @@ import java.util.stream.Collectors;
  * probability of the predicted label.
  */
 public final class Chances {
-    /** The band is computed at so many equal steps of recall. */
+    /** The number of equal recall steps at which the band is computed. */
     private static final int GRID = 50;
 
     private static final int ROUNDS = 400;
     private static final int BINS = 10;
 
-    /** Rows times rounds at most, which takes a second or two: more rows get fewer rounds. */
+    /** Limits rows times rounds to a second or two of work, so more rows get fewer rounds. */
     private static final long WORK = 60_000_000;
 
     private final PredictionTable rows;

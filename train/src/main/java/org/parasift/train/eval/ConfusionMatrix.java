@@ -2,11 +2,11 @@ package org.parasift.train.eval;
 
 import java.util.Arrays;
 
-/** Rows counted by true label, then by the label given, and the figures that follow from the counts. */
+/** Counts rows by actual and predicted label, and derives metrics from the counts. */
 final class ConfusionMatrix {
     private final long[][] count;
 
-    /** How many rows have each label, and how many were given it. Loops, for every round of a bootstrap counts anew. */
+    /** The actual and predicted totals of each label. They are computed with plain loops, because every bootstrap round needs them. */
     private final long[] support;
 
     private final long[] given;
@@ -23,7 +23,7 @@ final class ConfusionMatrix {
         }
     }
 
-    /** The rows of both. */
+    /** Returns the sum of two matrices. */
     ConfusionMatrix plus(ConfusionMatrix other) {
         long[][] sum = new long[count.length][];
         Arrays.setAll(sum, truth -> {
@@ -47,7 +47,7 @@ final class ConfusionMatrix {
         return all;
     }
 
-    /** How many rows have a label. */
+    /** Returns the number of rows with an actual label. */
     long support(int label) {
         return support[label];
     }
@@ -64,7 +64,7 @@ final class ConfusionMatrix {
         return ratio(2 * count[label][label], given[label] + support[label]);
     }
 
-    /** Share of rows with the right label. */
+    /** Returns the fraction of correct predictions. */
     double accuracy() {
         long hit = 0;
         for (int l = 0; l < count.length; l++) {
@@ -73,7 +73,7 @@ final class ConfusionMatrix {
         return ratio(hit, rows());
     }
 
-    /** Mean F1 of the labels that occur or were given. */
+    /** Returns the mean F1 of the labels that occur or are predicted. */
     double macroF1() {
         double sum = 0;
         int occur = 0;
@@ -86,7 +86,7 @@ final class ConfusionMatrix {
         return occur == 0 ? 0 : sum / occur;
     }
 
-    /** Cohen's kappa of both labels of each row; 1 where all are the same one. */
+    /** Returns Cohen's kappa, or 1 if only one label occurs. */
     double kappa() {
         double all = rows();
         double chance = 0;
@@ -96,7 +96,7 @@ final class ConfusionMatrix {
         return chance >= 1 ? 1 : (accuracy() - chance) / (1 - chance);
     }
 
-    /** Share of the rows without a label that were not given it; 1 if there are none. */
+    /** Returns the fraction of rows without a label that are not predicted as it, or 1 if there are none. */
     double kept(int label) {
         long rest = 0;
         for (int l = 0; l < count.length; l++) {
@@ -105,7 +105,7 @@ final class ConfusionMatrix {
         return rest == 0 ? 1 : 1 - ratio(given[label] - count[label][label], rest);
     }
 
-    /** A share; 0 of nothing. */
+    /** Divides, returning 0 for a zero denominator. */
     static double ratio(long part, long whole) {
         return whole == 0 ? 0 : (double) part / whole;
     }

@@ -161,7 +161,10 @@ public record Evaluation(
         Corpus corpus = data.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
             throw new InputException(
-                    corpus.file(), 0, "no rows to score", "labelled rows that are not marked unsure; see --label-column");
+                    corpus.file(),
+                    0,
+                    "no rows to score",
+                    "labelled rows that are not marked unsure; see --label-column");
         }
         corpus.requireLabels(labels, "the model", "");
         List<String> leaked = leaked(classifier, corpus);

@@ -31,10 +31,10 @@ final class GroupedShare {
     private final boolean single;
 
     /**
-     * Groups without rows do not count.
+     * Creates a bound, ignoring empty groups.
      *
-     * @param hits rows of each group that have what is looked for, or parts of them
-     * @param rows all rows of each group
+     * @param hits the successes in each group, which may be fractional
+     * @param rows the rows in each group
      */
     GroupedShare(double[] hits, double[] rows, double confidence) {
         this.hits = hits;

@@ -18,13 +18,13 @@ public enum Intervals {
 
     private static final int ROUNDS = 1000;
 
-    /** Fewer articles, drawn again and again, say nothing of others. */
+    /** The minimum number of articles for a bootstrap interval. */
     private static final int FEWEST = 5;
 
-    /** A figure of one round, from the weights of articles and the confusion matrix that they give. */
+    /** Computes one round's metric from the article weights and their confusion matrix. */
     private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
 
-    /** The low and the high end of each interval, by the name of its figure. */
+    /** Returns the ends of each interval, by metric name. */
     SortedMap<String, double[]> of(PredictionTable rows, WeightedFigures weighted, long seed) {
         TreeMap<String, double[]> intervals = new TreeMap<>();
         if (this == NONE) {

@@ -198,7 +198,7 @@ public record PairedComparison(
         return number + " " + units.name + (number == 1 ? "" : "s");
     }
 
-    /** With so many units the interval would be as narrow as the lead, to two digits; 0 if there is no lead. */
+    /** Estimates, to two digits, the units needed for an interval as narrow as the lead; 0 if there is no lead. */
     private long needed() {
         double ratio = (f1.interval.high() - f1.interval.low()) / 2 / Math.abs(f1.value());
         double needed = units.all * ratio * ratio;

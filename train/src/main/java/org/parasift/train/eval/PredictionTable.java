@@ -22,7 +22,7 @@ final class PredictionTable {
     /** The number of each row's article or unit. */
     final int[] article;
 
-    /** The index of each row's own label, and of the one given to it. */
+    /** The index of each row's actual and predicted label. */
     final int[] truth;
 
     final int[] given;
@@ -40,7 +40,7 @@ final class PredictionTable {
         this(labels, predictions, row -> row.article().id());
     }
 
-    /** The same with what is drawn independently in place of articles. */
+    /** Creates a table over sampling units instead of articles. */
     PredictionTable(List<String> labels, List<Prediction> predictions, SamplingUnits units) {
         this(labels, predictions, units::of);
     }

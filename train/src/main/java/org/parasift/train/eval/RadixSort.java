@@ -1,6 +1,6 @@
 package org.parasift.train.eval;
 
-/** Sorts the indexes of doubles, for which the JDK has nothing without boxing: a byte at a time, the lowest first. */
+/** Sorts indexes by double values with an LSD radix sort; the JDK cannot do this without boxing. */
 final class RadixSort {
     private RadixSort() {}
 

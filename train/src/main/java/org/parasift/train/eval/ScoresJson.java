@@ -5,11 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.DecisionPolicy;
 
-/** Scores and decisions as JSON: keys always in the same order, numbers with six decimals. */
+/** Formats scores and decisions as JSON, with a stable key order and six decimals. */
 final class ScoresJson {
     private ScoresJson() {}
 
-    /** All figures, without how many rows they are of. */
+    /** Formats all metrics, without row counts. */
     static ObjectNode of(Scores of) {
         ObjectNode json = new ObjectMapper().createObjectNode();
         of.labels().forEach(json.putArray("labels")::add);
@@ -42,7 +42,7 @@ final class ScoresJson {
         return json;
     }
 
-    /** What thresholds make of rows, and how sure that is. */
+    /** Formats the effect of the thresholds, with intervals. */
     static void add(ObjectNode json, DecisionPolicy policy, Decisions counts, Scores scores) {
         json.put("review", policy.review()).put("drop", policy.drop());
         add(json, counts);
@@ -52,7 +52,7 @@ final class ScoresJson {
         interval(intervals, "kept", scores.intervals().get("kept"));
     }
 
-    /** Rows by decision, and their shares. */
+    /** Formats the counts and fractions of rows by decision. */
     static void add(ObjectNode json, Decisions counts) {
         json.put("kept", round(counts.kept()));
         json.put("recall", round(counts.recall())).put("precision", round(counts.precision()));

@@ -4,12 +4,12 @@ import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 
 /**
- * A paired randomization test of two models: under the null hypothesis that they are equally good, swapping their answers
- * changes nothing. The answers are swapped at random, whole articles at a time, and the difference found is compared with those
- * that result. The test is exact for any number of articles, but with five or fewer no outcome is significant.
+ * A paired permutation test of two models. It swaps their predictions at random, whole articles at a time, and compares the observed
+ * difference with the resulting ones. The test is exact for any number of articles, but with five or fewer no outcome is
+ * significant.
  */
 final class SwapTest {
-    /** The fewest articles that can decide at 5 %: both signs of six have a probability of 2 / 64. */
+    /** The fewest articles that can be significant at 5%: six that agree have a two-sided probability of 2 / 64. */
     static final int LEAST = 6;
 
     private static final int ROUNDS = 1000;
@@ -20,9 +20,9 @@ final class SwapTest {
     private SwapTest() {}
 
     /**
-     * The probability of a lead as great as this, either way, if neither model is better.
+     * Returns the two-sided p-value of the observed lead.
      *
-     * @param lead given for each article whether it is swapped (1) or not (0)
+     * @param lead computes the lead, given whether each article is swapped (1) or not (0)
      */
     static double probability(int articles, long seed, ToDoubleFunction<double[]> lead) {
         SplittableRandom random = new SplittableRandom(seed);

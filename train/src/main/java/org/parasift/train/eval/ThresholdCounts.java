@@ -3,7 +3,7 @@ package org.parasift.train.eval;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Spam and other rows whose probability of spam is at or above each of some thresholds: as counted, and by sampling unit. */
+/** Counts the spam and other rows whose spam probability reaches each threshold, in total and by sampling unit. */
 final class ThresholdCounts {
     /** The confidence level of all bounds. */
     static final double CONFIDENCE = 0.95;
@@ -14,7 +14,7 @@ final class ThresholdCounts {
     private final PredictionTable rows;
     final double[] thresholds;
 
-    /** Rows of spam, and others, from each threshold on. */
+    /** The spam and other rows at or above each threshold. */
     final long[] spamFrom;
 
     final long[] restFrom;
@@ -44,12 +44,12 @@ final class ThresholdCounts {
         return rows.probability[rows.spam][row] >= thresholds[t];
     }
 
-    /** All rows that are spam. */
+    /** Returns the number of spam rows. */
     long spam() {
         return spam;
     }
 
-    /** All rows that are not. */
+    /** Returns the number of other rows. */
     long rest() {
         return rows.rows - spam;
     }
@@ -59,22 +59,22 @@ final class ThresholdCounts {
         return thresholds.length - 1;
     }
 
-    /** All rows from a threshold on. */
+    /** Returns the number of rows at or above a threshold. */
     long from(int t) {
         return spamFrom[t] + restFrom[t];
     }
 
-    /** Share of the rows that are not spam below a threshold. */
+    /** Returns the on-topic recall at a threshold. */
     double kept(int t) {
         return 1 - (double) restFrom[t] / rest();
     }
 
-    /** Share of spam among the rows from a threshold on; 1 if there are none. */
+    /** Returns the spam precision at a threshold, or 1 if nothing is dropped. */
     double precision(int t) {
         return from(t) == 0 ? 1 : (double) spamFrom[t] / from(t);
     }
 
-    /** What is known of the share of rows that are not spam below a threshold. */
+    /** Returns the bound on the on-topic recall at a threshold. */
     GroupedShare keptShare(int t) {
         double[][] own = byUnit(t);
         double[] all = new double[rows.articles];
@@ -102,7 +102,7 @@ final class ThresholdCounts {
         return new GroupedShare(own[0], all, confidence);
     }
 
-    /** Spam and other rows of each unit from a threshold on. */
+    /** Counts each unit's spam and other rows at or above a threshold. */
     private double[][] byUnit(int t) {
         double[][] own = new double[2][rows.articles];
         for (int i = 0; i < rows.rows; i++) {
@@ -113,7 +113,7 @@ final class ThresholdCounts {
         return own;
     }
 
-    /** The threshold of least cost on all units but those of a part; the strictest if several are as cheap. */
+    /** Returns the cheapest threshold on all units outside a fold, or the strictest in a tie. */
     int cheapest(double fp, double fn, int leftOut) {
         double[] cost = new double[thresholds.length];
         for (int i = 0; i < rows.rows; i++) {
@@ -129,7 +129,7 @@ final class ThresholdCounts {
         return best;
     }
 
-    /** What each unit saves against dropping nothing, by the threshold that is cheapest for other units. */
+    /** Returns each unit's saving over dropping nothing, at the threshold that is cheapest for the other folds. */
     double[] saved(double fp, double fn) {
         int[] chosen =
                 IntStream.range(0, PARTS).map(part -> cheapest(fp, fn, part)).toArray();
@@ -142,7 +142,7 @@ final class ThresholdCounts {
         return saved;
     }
 
-    /** The cost a row that is not exceeded, as far as these rows show. */
+    /** Returns an upper confidence bound on the cost per row. */
     double highestCost(double[] saved, double fp, double fn) {
         double most = Math.max(fp, fn);
         double[] all = new double[rows.articles];

@@ -11,13 +11,13 @@ import java.util.function.IntPredicate;
  * @param seed the random seed of the cost test
  */
 record ThresholdSearch(ThresholdCounts rows, long seed) {
-    /** No part is left out. */
+    /** Excludes no fold. */
     private static final int NONE = -1;
 
     /**
-     * A threshold and what is known of it.
+     * A threshold with its metric and bound.
      *
-     * @param needed units like these that would show the promise if no row missed; 0 for costs
+     * @param needed how many similar units without an error would support the target; 0 for a cost target
      */
     record Choice(double threshold, boolean supported, double value, double bound, long needed) {}
 

@@ -6,29 +6,28 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Figures of predictions when each article counts as often as a weight says: all of them once, or as a {@link Bootstrap} draws
- * them. That is asked a thousand times over, so rows are sorted once by each label's probability, and what an article adds to
- * counts and bins is summed once.
+ * Computes metrics with a weight per article: 1 for the observed data, or the counts of a {@link Bootstrap} round. Since there are a
+ * thousand rounds, rows are sorted by probability and summed by article only once.
  */
 final class WeightedFigures {
-    /** The share of the rows that are not spam at which scores report the recall of spam. */
+    /** The on-topic recall at which spam recall is reported. */
     static final double KEEP = 0.995;
 
-    /** Of the calibration error. */
+    /** The number of bins for the calibration error. */
     private static final int BINS = 10;
 
     private final PredictionTable rows;
 
-    /** By label; where one of two labels is spam, of that one only. */
+    /** One per label, or only for spam if it is one of two labels. */
     private final List<Ranking> rankings = new ArrayList<>();
 
-    /** Rows of one article with the same truth and the same label given. */
+    /** Groups of an article's rows with the same actual and predicted label. */
     private final Groups outcomes;
 
     /** Rows of one article whose probability falls into the same bin. */
     private final Groups bins;
 
-    /** Of each group in {@link #bins} the probabilities, and how many came true. */
+    /** The summed probabilities and hits of each group in {@link #bins}. */
     private final double[] probabilities;
 
     private final double[] hits;
@@ -49,12 +48,12 @@ final class WeightedFigures {
         }
     }
 
-    /** The label whose probability is calibrated: spam, else the one given. */
+    /** Returns the label whose calibration is measured: spam, or else the predicted label. */
     private int judged(int row) {
         return rows.spam >= 0 ? rows.spam : rows.given[row];
     }
 
-    /** Every article once. */
+    /** Returns a weight of 1 for each article. */
     double[] once() {
         double[] once = new double[rows.articles];
         Arrays.fill(once, 1);
@@ -73,9 +72,9 @@ final class WeightedFigures {
     }
 
     /**
-     * Of spam, else the mean over the labels that occur.
+     * Returns the average precision of spam, or else the mean over the labels that occur.
      *
-     * @param confusion of the same weights
+     * @param confusion the confusion matrix for the same weights
      */
     double averagePrecision(double[] weight, ConfusionMatrix confusion) {
         if (rows.spam >= 0) {
@@ -117,17 +116,17 @@ final class WeightedFigures {
     }
 
     /**
-     * A threshold.
+     * A threshold and its spam recall.
      *
-     * @param from the least probability that is called spam; above 1 if nothing is
-     * @param recall share of spam called so; 0 where there is none
+     * @param from the lowest probability classified as spam; above 1 if nothing is
+     * @param recall the fraction of spam found; 0 if there is no spam
      */
     record Threshold(double from, double recall) {}
 
     /**
-     * The lowest threshold that leaves {@code share} of the rows that are not spam below it.
+     * Returns the lowest threshold with an on-topic recall of {@code share}.
      *
-     * @param confusion of the same weights
+     * @param confusion the confusion matrix for the same weights
      */
     Threshold keeping(double share, double[] weight, ConfusionMatrix confusion) {
         Ranking ranked = rankings.get(rows.spam);
@@ -149,7 +148,7 @@ final class WeightedFigures {
         return new Threshold(from, recall);
     }
 
-    /** The expected calibration error over bins of equal width: of P(spam), else of the probability of the label given. */
+    /** Returns the expected calibration error over bins of equal width, for spam or else the predicted label. */
     double calibrationError(double[] weight) {
         double[] difference = new double[BINS];
         double all = 0;
@@ -175,7 +174,7 @@ final class WeightedFigures {
         /** Whether the next entry is less probable. */
         final boolean[] last;
 
-        /** So many entries reach to the last hit that is not among the least probable rows. */
+        /** The number of entries up to the last hit that is not among the least probable rows. */
         int counted;
 
         Ranking(PredictionTable table, int label, int count) {
@@ -209,14 +208,14 @@ final class WeightedFigures {
         }
     }
 
-    /** The rows of each article that have the same value; several groups if rows of other articles stand between them. */
+    /** Groups each article's rows by value. Rows separated by another article's form separate groups. */
     private static final class Groups {
         final int size;
 
         /** The group of each row. */
         final int[] of;
 
-        /** Of each group its article, the value and how many rows it has. */
+        /** The article, value and row count of each group. */
         final int[] article;
 
         final int[] value;

@@ -63,7 +63,7 @@ public final class FineTuner {
     private record Source(Article article, String site) {}
 
     /**
-     * Holds what the base model makes of an article.
+     * Holds the base model's results for an article.
      *
      * @param inputs by paragraph; without paragraphs in unsupported languages
      * @param rejected whether the topic filter drops the article

@@ -5,7 +5,7 @@ final class BinaryDescent implements Descent {
     private final SolverMatrix rows;
     private final int bias;
 
-    /** For each column its weight, then its sum of squared slopes. */
+    /** Each column's weight, followed by its sum of squared gradients. */
     private final double[] state;
 
     private double[] squares = new double[256];
@@ -54,7 +54,7 @@ final class BinaryDescent implements Descent {
         put(bias, size - 1);
     }
 
-    /** Two sums, for one would wait for each addition. */
+    /** Uses two accumulators to hide the latency of addition. */
     private double gather(int from, int entries) {
         double even = 0;
         double odd = 0;
@@ -83,14 +83,14 @@ final class BinaryDescent implements Descent {
         return score;
     }
 
-    /** Takes a column's value and sum of squares to a place; its part of the score. */
+    /** Gathers a column's weight and sum of squares, and returns its contribution to the score. */
     private double gather(int column, double value, int into) {
         steps[into] = value;
         squares[into] = state[2 * column + 1];
         return state[2 * column] * value;
     }
 
-    /** From slopes to steps, and from old to new sums of squares: square roots and divisions, which are most of the work. */
+    /** Converts gradients to steps and updates the sums of squares. Its square roots and divisions are most of the work. */
     private void adapt(int size) {
         double[] sums = squares;
         double[] values = steps;

@@ -15,7 +15,7 @@ public final class ColumnTable {
     private final List<Row> rows = new ArrayList<>();
 
     /** A row with its label, 0 or 1. */
-    @SuppressWarnings("ArrayRecordComponent") // numbers for this package alone, which compares none
+    @SuppressWarnings("ArrayRecordComponent") // package-private and never compared
     record Row(float[] values, int label, float weight) {}
 
     /**

@@ -33,13 +33,13 @@ import java.util.SplittableRandom;
  * Owned by one thread. Deterministic.
  */
 final class DualSolver {
-    /** After so many passes over the rows LibLinear too turns to another method. */
+    /** The pass limit, after which LibLinear also switches to another method. */
     static final int MOST_PASSES = 300;
 
     /** A smaller projected gradient changes nothing. */
     private static final double LEAST_GRADIENT = 1e-12;
 
-    /** How much stricter than LibLinear's the rule is by which logistic regression stops. */
+    /** How much stricter the stopping rule for logistic regression is than LibLinear's. */
     private static final double STRICTNESS = 0.1;
 
     private final SolverMatrix rows;

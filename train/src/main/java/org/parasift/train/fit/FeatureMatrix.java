@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * {@link MatrixExtractor}; not changed afterwards.
  */
 final class FeatureMatrix {
-    /** At least so many rows are one part of the work. */
+    /** The minimum number of rows in a parallel task. */
     private static final int PART = 256;
 
     final List<String> labels;
@@ -18,7 +18,7 @@ final class FeatureMatrix {
     /** The index of each row's label. */
     final int[] label;
 
-    /** The number of the first row of each row's article; rows of one article stand together. */
+    /** The first row of each row's article. An article's rows are consecutive. */
     final int[] group;
 
     final int[] start;
@@ -28,7 +28,7 @@ final class FeatureMatrix {
     /** The key of each column. */
     final long[] keys;
 
-    /** By which trainers multiply the loss of each row; null if all count alike. */
+    /** The weight of each row's loss, or null if all are equal. */
     final float @Nullable [] weight;
 
     FeatureMatrix(
@@ -62,7 +62,7 @@ final class FeatureMatrix {
         return new FeatureMatrix(labels, label, group, start, column, value, keys, weights);
     }
 
-    /** The same with each column multiplied by a factor. */
+    /** Returns a copy with each column multiplied by a factor. */
     FeatureMatrix times(double[] factor) {
         float[] product = new float[value.length];
         for (int i = 0; i < product.length; i++) {
@@ -75,7 +75,7 @@ final class FeatureMatrix {
         return new FeatureMatrix(labels, label, group, start, column, values, keys, weight);
     }
 
-    /** Some of the rows, as they were extracted alone: with their own labels, and only the columns that they have. */
+    /** Selects rows as if they had been extracted alone, with only their own labels and columns. */
     FeatureMatrix part(int[] chosen, List<String> ownLabels) {
         FeatureMatrix rows = subset(chosen);
         int[] ownGroup = new int[chosen.length];
@@ -106,7 +106,7 @@ final class FeatureMatrix {
                 rows.weight);
     }
 
-    /** Some of the rows, with all columns. */
+    /** Selects rows and keeps all columns. */
     FeatureMatrix subset(int[] chosen) {
         int[] someLabel = new int[chosen.length];
         int[] someGroup = new int[chosen.length];
@@ -139,7 +139,7 @@ final class FeatureMatrix {
                 weight == null ? null : someWeight);
     }
 
-    /** In how many rows each column occurs. */
+    /** Returns the number of rows in which each column occurs. */
     int[] frequency() {
         int[] frequency = new int[columns()];
         for (int c : column) {
@@ -148,7 +148,7 @@ final class FeatureMatrix {
         return frequency;
     }
 
-    /** How rare each column is: {@code ln(rows / rows that have it)}, so 0 of a column that every row has. */
+    /** Returns the IDF of each column: {@code ln(rows / rows that have it)}. */
     double[] rarity() {
         return Arrays.stream(frequency())
                 .mapToDouble(rows -> Math.log((double) size() / Math.max(1, rows)))
@@ -166,16 +166,16 @@ final class FeatureMatrix {
 
     /** Weights of the labels in inverse proportion to their rows, 1 on average over the rows. */
     double[] balance() {
-        // Single precision, as in the models that exist.
+        // Single precision, for compatibility with stored models.
         return Arrays.stream(support())
                 .mapToDouble(rows -> (float) size() / (labels.size() * Math.max(1, rows)))
                 .toArray();
     }
 
     /**
-     * Parts of the rows for work side by side: where each begins, always with an article, and where the last one ends.
+     * Splits the rows at article boundaries for parallel work. Returns the start of each part and the end of the last.
      *
-     * @param group as in a matrix
+     * @param group the first row of each row's article
      */
     static int[] parts(int[] group) {
         int[] bounds = new int[group.length / PART + 2];

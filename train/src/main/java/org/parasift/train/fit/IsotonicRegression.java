@@ -56,7 +56,7 @@ public final class IsotonicRegression {
         return new Calibration.Isotonic(before, after);
     }
 
-    /** Adds a pool above all others and joins it with those whose share is not below its own. */
+    /** Appends a pool and merges it with preceding pools whose positive fraction is not lower. */
     private static void add(Pool added, List<Pool> pools) {
         Pool last = added;
         while (!pools.isEmpty() && pools.get(pools.size() - 1).share() >= last.share()) {
@@ -66,12 +66,12 @@ public final class IsotonicRegression {
     }
 
     /**
-     * Neighbouring rows that get one probability.
+     * Adjacent rows that share one calibrated probability.
      *
-     * @param sum of their probabilities before
-     * @param rows how many
-     * @param positive how many have the label, the added row included
-     * @param weight how many there are with the added rows
+     * @param sum the sum of their uncalibrated probabilities
+     * @param rows the number of real rows
+     * @param positive the number of positive rows, including the added one
+     * @param weight the number of rows, including the added ones
      */
     private record Pool(double sum, int rows, int positive, int weight) {
         Pool and(Pool other) {

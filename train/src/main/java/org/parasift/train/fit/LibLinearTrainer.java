@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Link;
 
-/** Trains with the library LibLinear: slower than {@link OneVsRest}, for problems on which that does not converge. */
+/** Trains with LibLinear itself. It is slower than {@link OneVsRest}, and is used if that does not converge. */
 final class LibLinearTrainer {
     private static final int MOST_ITERATIONS = 1000;
 

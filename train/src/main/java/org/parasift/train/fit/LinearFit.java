@@ -7,7 +7,7 @@ import org.parasift.classify.Link;
 final class LinearFit implements LinearScorer {
     final Link link;
 
-    /** Of each label. */
+    /** The bias of each label. */
     final double[] bias;
 
     /** Column by column of the {@link FeatureMatrix}, for each label. */

@@ -6,12 +6,12 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Link;
 
 /**
- * Multinomial logistic regression by stochastic gradient descent with AdaGrad. It takes the steps of Tribuo's trainer in the
- * same order (LinearTrainerTest compares them), over a {@link SolverMatrix}: weights and AdaGrad's sums of squares of a column
- * stand side by side in one array.
+ * Trains multinomial logistic regression by stochastic gradient descent with AdaGrad. It takes the same steps as Tribuo's trainer
+ * (LinearTrainerTest compares them) over a {@link SolverMatrix}, with each column's weights and sums of squares adjacent in one
+ * array.
  *
- * <p>Sources: J. Duchi, E. Hazan, Y. Singer, Adaptive subgradient methods for online learning and stochastic optimization,
- * JMLR 12, 2011; L. Bottou, Large-scale machine learning with stochastic gradient descent, COMPSTAT 2010.
+ * <p>Sources: J. Duchi, E. Hazan, Y. Singer, Adaptive subgradient methods for online learning and stochastic optimization, JMLR 12,
+ * 2011; L. Bottou, Large-scale machine learning with stochastic gradient descent, COMPSTAT 2010.
  */
 final class LogisticTrainer {
     private LogisticTrainer() {}

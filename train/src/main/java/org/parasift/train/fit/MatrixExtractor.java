@@ -14,20 +14,20 @@ import org.parasift.features.Weighting;
 import org.parasift.train.corpus.Example;
 
 /**
- * Extracts the features of labelled rows into a {@link FeatureMatrix}. Each article is tokenized once, parts of the rows side
- * by side on the cores there are; the result is the same on any number.
+ * Extracts the features of labelled rows into a {@link FeatureMatrix}, tokenizing each article once. It runs in parallel, and the
+ * result does not depend on the number of cores.
  */
 final class MatrixExtractor {
     private MatrixExtractor() {}
 
     /**
-     * What a recipe makes of rows.
+     * The result of extraction.
      *
-     * @param idf learned from the rows, if the recipe weighs by it
+     * @param idf learned from the rows, if the recipe uses IDF
      */
     record Extracted(FeatureMatrix rows, Optional<Idf> idf) {}
 
-    /** The features before they are weighed by anything that is learned from all rows. */
+    /** Extracts the features before any weighting that is learned from all rows. */
     static FeatureMatrix counts(List<Example> examples, List<String> labels, FeatureRecipe recipe) {
         Weighting weighting = recipe.weighting();
         FeatureRecipe counts = weighting.idf() ? recipe.with(new Weighting(weighting.tf(), false, false)) : recipe;
@@ -35,9 +35,9 @@ final class MatrixExtractor {
     }
 
     /**
-     * Weighs counts as the recipe says.
+     * Applies the recipe's weighting.
      *
-     * @param examples whose counts they are; the counts stay as they are
+     * @param examples the rows of the counts, which are not modified
      */
     static Extracted weigh(List<Example> examples, FeatureMatrix counts, FeatureRecipe recipe) {
         if (!recipe.weighting().idf()) {
@@ -46,12 +46,12 @@ final class MatrixExtractor {
         Idf idf = Idf.learned(counts.keys, counts.frequency(), counts.size());
         FeatureMatrix weighed = recipe.families().stream().allMatch(FeatureFamily.Bag.class::isInstance)
                 ? weigh(counts, idf, recipe.weighting().l2())
-                // Named columns are not weighted, and a matrix does not tell them from words: extract again.
+                // Dense features are not weighted, and the matrix cannot tell them from words, so extract again.
                 : extract(examples, counts.labels, recipe.compile(idf));
         return new Extracted(weighed, Optional.of(idf));
     }
 
-    /** What the extractor does with idf, so that texts are read once. */
+    /** Applies IDF as the extractor does, so that texts are read only once. */
     private static FeatureMatrix weigh(FeatureMatrix counts, Idf idf, boolean l2) {
         float[] value = counts.value.clone();
         for (int r = 0; r < counts.size(); r++) {
@@ -95,7 +95,7 @@ final class MatrixExtractor {
         return join(labels, label, group, start, parts);
     }
 
-    /** The features of some rows that follow each other. */
+    /** The features of consecutive rows. */
     private static final class Part {
         final int[] sizes;
         long[] keys = new long[1 << 12];
@@ -142,7 +142,7 @@ final class MatrixExtractor {
             for (int i = 0; i < part.size; i++) {
                 column[at++] = numbers.number(part.keys[i]);
             }
-            part.keys = new long[0]; // what has been read is garbage
+            part.keys = new long[0]; // release the part once it is copied
             part.values = new float[0];
         }
         long[] keys = numbers.sorted();

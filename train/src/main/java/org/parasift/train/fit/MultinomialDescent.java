@@ -2,12 +2,12 @@ package org.parasift.train.fit;
 
 /** Gradient descent for any number of labels. Most of the time goes into waiting for weights from memory, so they are floats. */
 final class MultinomialDescent implements Descent {
-    /** So many floats are read from memory together. */
+    /** The number of floats in a cache line. */
     private static final int CACHE_LINE = 16;
 
     /**
-     * Up to so many labels are stepped one after the other, for loops over them are too short to pay: a whole training takes
-     * 14 % less time with 4 labels, and would take 14 % more with 20. The weights are the same.
+     * Up to this many labels are updated one at a time, because loops over them are too short to pay off. This trains 14% faster
+     * with 4 labels, but would be 14% slower with 20. The weights are the same.
      */
     private static final int FEW = 8;
 
@@ -16,7 +16,7 @@ final class MultinomialDescent implements Descent {
     private final int labels;
     private final int stride;
 
-    /** For each column its weights, then their sums of squared slopes. */
+    /** Each column's weights, followed by their sums of squared gradients. */
     private final float[] state;
 
     private final float[] gradient;
@@ -25,10 +25,10 @@ final class MultinomialDescent implements Descent {
     private final float rate;
     private final float epsilon;
 
-    /** With less, squares that single precision cannot tell from 0 would make endless steps. */
+    /** A lower value would allow infinite steps when squares underflow in single precision. */
     private static final double SMALLEST_EPSILON = 1e-20;
 
-    /** Keeps the compiler from leaving {@link #read} out. */
+    /** Prevents the compiler from eliminating {@link #read}. */
     private int unusedBits;
 
     MultinomialDescent(TrainerSpec.Logistic spec, SolverMatrix rows, int labels) {
@@ -171,7 +171,7 @@ final class MultinomialDescent implements Descent {
         state[at] += slope * rate / (epsilon + (float) Math.sqrt(sum));
     }
 
-    /** What four entries add, so that each score is read and written once for all of them. */
+    /** Adds four entries at once, so that each score is read and written only once for them. */
     private void addFour(int entry, float[] scores) {
         int a = stride * rows.column[entry];
         int b = stride * rows.column[entry + 1];
@@ -227,7 +227,7 @@ final class MultinomialDescent implements Descent {
         return into + labels;
     }
 
-    /** From slopes to steps, and from old to new sums of squares. */
+    /** Converts gradients to steps and updates the sums of squares. */
     private void adapt(int size) {
         float[] sums = squares;
         float[] values = steps;

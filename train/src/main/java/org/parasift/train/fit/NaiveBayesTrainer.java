@@ -3,8 +3,8 @@ package org.parasift.train.fit;
 import org.parasift.classify.Link;
 
 /**
- * Multinomial naive Bayes with uniform priors, as Tribuo computes it: the weight of a feature is the logarithm of its smoothed
- * share in the rows of a label. What a label has not seen is smoothed by another divisor, the sum of the absolute logarithms.
+ * Trains multinomial naive Bayes with uniform priors, as Tribuo does. A feature's weight is the logarithm of its smoothed frequency
+ * in a label's rows. Features that a label lacks are smoothed with a different divisor, the sum of the absolute logarithms.
  */
 final class NaiveBayesTrainer {
     private NaiveBayesTrainer() {}
@@ -37,7 +37,7 @@ final class NaiveBayesTrainer {
         return new LinearFit(Link.SOFTMAX, new double[labels], weights);
     }
 
-    /** Replaces the sums of values at every {@code step}-th place, which belong to one label, by logarithms of shares. */
+    /** Replaces one label's sums, stored at every {@code step}-th index, with log frequencies. */
     private static void toLogarithms(double[] weights, int from, int step, double alpha) {
         int columns = weights.length / step;
         double smoothing = columns * alpha;

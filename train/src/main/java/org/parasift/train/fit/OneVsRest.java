@@ -5,9 +5,8 @@ import java.util.stream.IntStream;
 import org.parasift.classify.Link;
 
 /**
- * Solves LibLinear's problems, one label against the rest: a {@link DualSolver} for each label, for two labels a single one in
- * favour of the second. Labels are solved side by side on the cores there are; none knows of the others, so the result is the
- * same on any number.
+ * Solves LibLinear's one-vs-rest problems with a {@link DualSolver} per label, or a single one for the second of two labels. The
+ * problems are independent and run in parallel, so the result does not depend on the number of cores.
  */
 final class OneVsRest {
     private final FeatureMatrix rows;
@@ -43,7 +42,7 @@ final class OneVsRest {
             return solve(left, Optional.of(this));
         }
 
-        /** The scores of a row for all labels. Of a row that was left out, columns of its own have no weight. */
+        /** Returns a row's scores for all labels. Columns unique to a held-out row have no weight. */
         double[] scores(int row) {
             double[] scores = new double[rows.labels.size()];
             for (int p = 0; p < solvers.length; p++) {
@@ -109,7 +108,7 @@ final class OneVsRest {
         double[] cost = new double[rows.size()];
         for (int r = 0; r < cost.length; r++) {
             positive[r] = positive(problem, r);
-            // As in LibLinear: of two labels each has its weight; of more the one label has, but not the rest.
+            // As in LibLinear: with two labels both are weighted; with more, only the positive one is.
             boolean weighed = spec.balanced() && (positive[r] || rows.labels.size() == 2);
             cost[r] = left[r] ? 0 : spec.cost() * packed.weight(r) * (weighed ? balance[rows.label[r]] : 1);
         }

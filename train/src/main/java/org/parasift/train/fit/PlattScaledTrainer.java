@@ -10,14 +10,13 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Link;
 
 /**
- * Support vector machines that give probabilities. Each label's margins on rows of held-out articles are put through
- * {@code logistic(slope * margin + intercept)}, fitted to the labels by {@link PlattScaling}; slope and intercept then go into
- * the weights, so that scores are log-odds.
+ * Trains support vector machines that output probabilities. {@link PlattScaling} fits {@code logistic(slope * margin + intercept)}
+ * to each label's margins on held-out articles. The slope and intercept are folded into the weights, so that scores are log-odds.
  */
 final class PlattScaledTrainer {
     private static final int FOLDS = 3;
 
-    /** With so many rows of every label, one fold of three is held out instead of all: it has a hundred rows of each. */
+    /** With this many rows of every label, only one of three folds is held out, since it has a hundred rows of each. */
     private static final int ENOUGH_FOR_ONE_FOLD = 300;
 
     private PlattScaledTrainer() {}
@@ -62,7 +61,7 @@ final class PlattScaledTrainer {
         return new LinearFit(Link.ONE_VS_REST, bias, weights);
     }
 
-    /** The margins of any row by LibLinear's own model of the rows that are not left out. */
+    /** Returns the margins of any row under a LibLinear model trained without the held-out rows. */
     private static IntFunction<double[]> without(
             boolean[] left, TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
         int[] kept = IntStream.range(0, left.length).filter(r -> !left[r]).toArray();
@@ -104,7 +103,7 @@ final class PlattScaledTrainer {
         return margins;
     }
 
-    /** Groups dealt in turn, those that begin with the same label among themselves. */
+    /** Assigns groups to folds in turn, stratified by their first label. */
     private static int[] folds(FeatureMatrix rows, int[] group, int begin) {
         int[] fold = new int[rows.size()];
         int[] next = new int[rows.labels.size()];

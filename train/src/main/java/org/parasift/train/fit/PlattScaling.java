@@ -23,7 +23,7 @@ public final class PlattScaling {
         return new Calibration.Platt(line[0], line[1]);
     }
 
-    /** Slope and intercept, whichever way the line goes. */
+    /** Fits the slope and intercept without checking the slope's sign. */
     static double[] line(double[] margin, boolean[] truth) {
         int positive = 0;
         for (boolean one : truth) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * same weight: they form a <em>group</em>, stored as a value and a count.
  */
 final class SolverMatrix {
-    /** A value is compared with so many of the row's latest groups before it gets a new one. */
+    /** A value is compared with this many of the row's latest groups before it starts a new one. */
     private static final int COMPARED = 8;
 
     /** Entries in shared columns of row {@code r}: {@code start[r]} to {@code start[r + 1]}. */
@@ -19,7 +19,7 @@ final class SolverMatrix {
     final int[] column;
     final float[] value;
 
-    /** The number of columns that do not stand in one row only. */
+    /** The number of columns that are not unique to one row. */
     final int shared;
 
     /** Groups of row {@code r}: {@code groupStart[r]} to {@code groupStart[r + 1]}. */
@@ -86,9 +86,8 @@ final class SolverMatrix {
     }
 
     /**
-     * The place of each column when they are sorted by frequency, equal ones in their old order; counted, not compared.
-     * Columns that no row has (there are some if rows are a part of others) come after the shared ones, whose weight then
-     * stays 0; those of one row last.
+     * Ranks the columns by frequency with a stable counting sort. Columns without rows, which occur in subsets, follow the shared
+     * ones and keep a weight of 0. Columns unique to one row come last.
      */
     private static int[] byFrequency(int[] frequency) {
         int most = 1;
@@ -139,7 +138,7 @@ final class SolverMatrix {
         return at >= 0 ? sharedWeights[at] : groupWeights[~at];
     }
 
-    /** The square of the length of a row's entries in columns of its own. */
+    /** Returns the squared norm of a row's unique columns. */
     double ownSquares(int row) {
         double squares = 0;
         for (int g = groupStart[row]; g < groupStart[row + 1]; g++) {
@@ -148,7 +147,7 @@ final class SolverMatrix {
         return squares;
     }
 
-    /** The square of the length of a row's entries in shared columns. */
+    /** Returns the squared norm of a row's shared columns. */
     double sharedSquares(int row) {
         double squares = 0;
         for (int i = start[row]; i < start[row + 1]; i++) {
@@ -157,7 +156,7 @@ final class SolverMatrix {
         return squares;
     }
 
-    /** The sum of value times weight over the shared columns of a row: four sums, for one would wait for each addition. */
+    /** Returns the dot product over a row's shared columns, with four accumulators to hide the latency of addition. */
     double dot(int row, double[] weights) {
         int i = start[row];
         int end = start[row + 1];

@@ -43,7 +43,7 @@ public final class StrongestFeatures {
 
     static Map<Long, String> names(FeatureRecipe recipe, Set<Long> wanted, List<Example> examples) {
         TreeMap<Long, String> names = new TreeMap<>();
-        // Of all other names a hash is kept: a collection may have millions of them.
+        // Keep only a hash of the other names, since there may be millions.
         KeyNumbers numbers = new KeyNumbers();
         long[] hashes = new long[1 << 12];
         FeatureExtractor extractor = recipe.compile();
@@ -75,7 +75,7 @@ public final class StrongestFeatures {
         return names;
     }
 
-    /** The first name in the rows that has this key and is not {@code other}; names are made again, for none is kept. */
+    /** Returns the first name with this key other than {@code other}. Names are not stored, so they are extracted again. */
     private static String earlier(long key, String other, List<Example> examples, FeatureExtractor extractor) {
         for (Example example : examples) {
             FeatureNames own = new FeatureNames();
@@ -98,7 +98,7 @@ public final class StrongestFeatures {
                 .collect(Collectors.toSet());
     }
 
-    /** The rows of the model that weigh most for a label. */
+    /** Returns the model's highest-weighted rows for a label. */
     private static Collection<Integer> strongest(Model model, int label) {
         // The least of them first; of equal weights the later row.
         PriorityQueue<Integer> strongest =

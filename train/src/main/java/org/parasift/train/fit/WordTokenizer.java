@@ -26,7 +26,7 @@ public final class WordTokenizer implements Tokenizer {
     private TokenCursor cursor = org.parasift.token.Tokenizer.standard().cursor();
     private CharSequence text = "";
 
-    /** Whether {@link #reset} has been called, and {@link #advance} said true since. */
+    /** Whether {@link #reset} has been called, and whether {@link #advance} has since returned true. */
     private boolean ready;
 
     private boolean atToken;
@@ -96,7 +96,7 @@ public final class WordTokenizer implements Tokenizer {
         }
     }
 
-    /** Another one with the same tailorings, without a text. */
+    /** Returns a new tokenizer with the same tailorings and no text. */
     @Override
     @SuppressWarnings({"MethodDoesntCallSuperMethod", "CloneDeclaresCloneNotSupported"})
     public WordTokenizer clone() {

@@ -39,7 +39,7 @@ record DataSections(ReportData report) {
                 .and("decisions", report.ofSpam() ? decisions() : false);
     }
 
-    /** The articles of which nothing is sure, so that the numbers add up. */
+    /** Counts the articles whose rows are all unsure, so that the totals add up. */
     private String unsure() {
         Corpus corpus = report.corpus();
         int none =

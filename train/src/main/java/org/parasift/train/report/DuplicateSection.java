@@ -51,7 +51,7 @@ record DuplicateSection(ReportData report) {
         return rows.stream().map(Example::label).distinct().sorted().toList();
     }
 
-    /** How many rows have a text that stands in another part, too. */
+    /** Counts the rows whose text also appears in another fold. */
     private static long copies(Split split) {
         Map<String, Long> partsWith = split.parts().stream()
                 .flatMap(part -> part.stream().map(Example::text).distinct())

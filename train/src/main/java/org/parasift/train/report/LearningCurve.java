@@ -129,7 +129,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         return new Point(articles / train.size(), rows / train.size(), score, interval.low(), interval.high());
     }
 
-    /** The rows of one in so many articles, at least one if there are any; the articles of an eighth are among those of a quarter. */
+    /** Samples a fraction of the articles, at least one. Smaller samples are subsets of larger ones. */
     private static List<Example> share(List<Example> train, int part, long seed) {
         List<String> ids = new ArrayList<>(Example.byArticle(train).keySet());
         SplittableRandom random = new SplittableRandom(seed);

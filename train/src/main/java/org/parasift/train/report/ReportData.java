@@ -31,7 +31,7 @@ interface ReportData {
         return evaluation().scores().labels();
     }
 
-    /** Whether it is about spam and one other label. */
+    /** Returns whether the labels are spam and one other. */
     default boolean ofSpam() {
         return labels().size() == 2 && labels().contains(SPAM);
     }

@@ -18,7 +18,7 @@ import org.parasift.train.report.internal.BarChart;
 
 /** The main scores, the comparison with baselines and the caveats. */
 record SummarySection(ReportData report) {
-    /** More files are counted, not named. */
+    /** Further files are counted rather than named. */
     private static final int MOST_NAMES = 3;
 
     View view() {

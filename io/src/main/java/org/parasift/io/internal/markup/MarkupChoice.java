@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.ParagraphClassifier;
 
-/** Says how to classify web pages, in a form that Spark can send to its executors. Immutable. */
+/** Specifies how to classify web pages, in a form that Spark can send to its executors. Immutable. */
 public final class MarkupChoice implements Serializable {
     /** Classifies pages by their text. */
     public static final MarkupChoice TEXT_ONLY = new MarkupChoice(null, false);

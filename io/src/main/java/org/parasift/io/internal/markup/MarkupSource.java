@@ -10,16 +10,16 @@ import org.parasift.train.io.EncodedInput;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * The characters of a page or an XML file. What they are in is said by a byte order mark, else by the server, else by the
- * page itself, wherever it says so; else it is UTF-8, or windows-1252 if the bytes look like that.
+ * The decoded text of a page or XML file. The charset comes from the byte order mark, the server or the page's own declaration, in
+ * that order. The fallback is UTF-8, or windows-1252 if the bytes look like it.
  *
- * @param text without a byte order mark
- * @param replaced how many malformed sequences became U+FFFD
+ * @param text the text without a byte order mark
+ * @param replaced the number of malformed sequences replaced with U+FFFD
  */
 public record MarkupSource(String text, long replaced) {
     /**
-     * A meta element or an XML declaration with a character set; comments and scripts are passed over. What never ends goes
-     * to the end of the page, so that no part of it is searched twice.
+     * Matches a meta element or XML declaration with a charset, skipping comments and scripts. An unclosed construct extends to the
+     * end of the page, so no part is searched twice.
      */
     private static final Pattern DECLARED = Pattern.compile("(?is)<!--.*?(?:-->|\\z)|<script\\b.*?(?:</script|\\z)"
             + "|<meta\\b[^<>]*?\\bcharset\\s*+=\\s*+[\"']?\\s*+([^\\s\"'/>;]+)"
@@ -27,7 +27,7 @@ public record MarkupSource(String text, long replaced) {
 
     private static final int SEARCHED = 1 << 20;
 
-    /** Decodes bytes; {@code served} is what the server said. */
+    /** Decodes bytes; {@code served} is the charset that the server declared. */
     public static MarkupSource decode(byte[] bytes, Optional<Charset> served) {
         int mark = 0;
         Optional<Charset> marked = Optional.empty();
@@ -56,7 +56,7 @@ public record MarkupSource(String text, long replaced) {
         return set.canEncode() && set.newEncoder().maxBytesPerChar() == 1;
     }
 
-    /** Whether there are letters beyond ASCII, all in UTF-8: text in a set of one byte a letter never looks like that. */
+    /** Returns whether there are non-ASCII characters and all are valid UTF-8, which rules out a single-byte charset. */
     private static boolean isUtf8(byte[] bytes) {
         String text = new String(bytes, StandardCharsets.UTF_8);
         return text.length() < bytes.length && text.indexOf('\uFFFD') < 0;

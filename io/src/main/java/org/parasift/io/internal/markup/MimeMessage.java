@@ -13,14 +13,11 @@ import org.apache.james.mime4j.stream.RecursionMode;
 import org.parasift.train.io.Charsets;
 import org.parasift.train.io.MalformedDataException;
 
-/**
- * What a reader sees of a page that was saved as one file (MHTML), or of a message: its first page, else its first
- * plain text.
- */
+/** Extracts the first HTML part of an MHTML page or email message, or else its first plain text part. */
 public record MimeMessage(boolean isPage, MarkupSource source) {
     public static final Pattern END_OF_HEADER = Pattern.compile("\\r?\\n\\r?\\n");
 
-    /** Parts within parts; no message has more. */
+    /** The maximum nesting depth of parts. */
     private static final int DEEPEST = 20;
 
     /** Returns the first HTML part, or else the first plain text part. A {@code named} charset overrides the declared one. */

@@ -23,11 +23,11 @@ import org.jsoup.select.NodeFilter;
 import org.parasift.train.io.MalformedDataException;
 
 /**
- * The articles of an XML file: TEI, NITF, what text extractors write, and others whose elements hold paragraphs. An element
- * is a block unless text stands beside it or it lies within a paragraph.
+ * Extracts the articles of an XML file, such as TEI, NITF or the output of text extractors. An element is a block unless it is
+ * adjacent to text or inside a paragraph.
  */
 public final class XmlText {
-    /** Roots that hold no articles, and what they are. */
+    /** Root elements that contain no articles, with a description of each. */
     private static final Map<String, String> OTHERS = Map.ofEntries(
             Map.entry("urlset", "a sitemap"),
             Map.entry("sitemapindex", "a sitemap"),
@@ -45,19 +45,19 @@ public final class XmlText {
             "p para ab l head headline hl1 hl2 title item byline dateline caption h1 h2 h3 h4 h5 h6 li td cell"
                     + " line paragraph");
 
-    /** Parts of a sentence, even where nothing else stands beside them. */
+    /** Elements that are inline even without adjacent text. */
     private static final Set<String> PARTS = TextLines.names(
             "s w pc hi ref emph seg name persname placename orgname rs date time num foreign b i em strong a span"
                     + " u q said term person location org");
 
-    /** A blank line between others, or a line that is longer than programs wrap, and another one. */
+    /** Matches a blank line between other lines, or a line too long to have been wrapped followed by another. */
     private static final Pattern PLAIN_LINES =
             Pattern.compile("\\S[ \\t]*\\n[ \\t]*\\n\\s*\\S|.{121}\\n\\s*\\S|\\S[ \\t]*\\n.{121}");
 
     private static final Pattern SENTENCE_BREAK = Pattern.compile("[.!?。\"”][ \\t]*+\\n\\S");
     private static final Pattern CONTINUATION = Pattern.compile("\\n[ \\t\\p{Ll}]");
 
-    /** What tells about a text. */
+    /** Metadata elements. */
     private static final Set<String> ABOUT = TextLines.names("teiheader fw meta metadata docdata pubdata comments");
 
     private static final Pattern LINE_END = Pattern.compile("\\R");
@@ -204,10 +204,10 @@ public final class XmlText {
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
 
-        /** Elements that are open and blocks. */
+        /** The open block elements. */
         private final Deque<Element> blocks = new ArrayDeque<>();
 
-        /** Whether text stands beside the elements of a block; asked once, for a block may have any number of them. */
+        /** Caches whether a block has text next to its child elements, of which it may have any number. */
         private final Map<Element, Boolean> mixed = new HashMap<>();
 
         private final Predicate<Element> excluded;
@@ -236,7 +236,7 @@ public final class XmlText {
             return FilterResult.CONTINUE;
         }
 
-        /** Adds text; lines that no program has wrapped are paragraphs. */
+        /** Adds text. Lines that are not hard-wrapped become paragraphs. */
         private void add(TextNode words) {
             String all = LINE_END.matcher(words.getWholeText()).replaceAll("\n");
             String extracted = HtmlText.ofValue(all);

@@ -17,21 +17,21 @@ import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableRow;
 import org.parasift.train.io.TextDecoder;
 
-/** The records of one file. A failure that the file survives is a record; one that ends it is thrown. */
+/** Reads the records of one file. A recoverable error becomes a failed record; any other is thrown. */
 public abstract class DocumentReader implements Closeable {
     final String name;
     final ReadOptions options;
 
-    /** What else the user should know. */
+    /** Warnings for the user. */
     public final Notices notices;
 
-    /** Malformed sequences that others than {@link #decoder} have replaced. */
+    /** The number of malformed sequences replaced outside {@link #decoder}. */
     public long replaced;
 
     final TextDecoder decoder;
     private final Closeable source;
 
-    /** Reads from {@code source}, which is closed at the end; {@code name} is that of the file. */
+    /** Creates a reader that closes {@code source} at the end; {@code name} is the file name. */
     DocumentReader(Closeable source, String name, ReadOptions options, Notices notices) {
         this.source = source;
         this.name = name;
@@ -40,19 +40,19 @@ public abstract class DocumentReader implements Closeable {
         this.decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
     }
 
-    /** The next record; null at the end. */
+    /** Returns the next record, or null at the end. */
     public abstract @Nullable Document next() throws IOException;
 
-    /** Where an article of this file comes from, if it is no line of JSON. */
+    /** Returns the origin of an article in this file that is not a JSON object. */
     Document.Origin origin(Format format) {
         return new Document.Origin(name, "", format, false, "", Optional.empty());
     }
 
     /**
-     * Text out of bytes, in whatever character set {@link TextDecoder} finds it, without a byte order mark.
+     * Decodes bytes in the charset that {@link TextDecoder} detects, and removes any byte order mark.
      *
-     * @param where what messages call them
-     * @throws InvalidInputException if they are not text and the options are not lenient; it names the byte
+     * @param where the location for messages
+     * @throws InvalidInputException if the bytes are not text, unless the options are lenient
      */
     String decode(byte[] bytes, String where) {
         try {
@@ -66,7 +66,7 @@ public abstract class DocumentReader implements Closeable {
         }
     }
 
-    /** The characters of a page or an XML file; {@code served} is the set that the server or the user says they are in. */
+    /** Decodes a page or XML file; {@code served} is the charset given by the server or the user. */
     String markup(byte[] bytes, Optional<Charset> served) {
         MarkupSource source = MarkupSource.decode(bytes, served);
         replaced += source.replaced();
@@ -82,7 +82,7 @@ public abstract class DocumentReader implements Closeable {
         return bytes;
     }
 
-    /** How many malformed sequences have been replaced. */
+    /** Returns the number of malformed sequences replaced. */
     public long replaced() {
         return replaced + decoder.replaced();
     }
@@ -92,7 +92,7 @@ public abstract class DocumentReader implements Closeable {
         return Optional.empty();
     }
 
-    /** At the end: blank lines after the last record, as they stand in the file. */
+    /** Returns the blank lines after the last record verbatim, once the end has been reached. */
     public String blank() {
         return "";
     }

@@ -21,14 +21,13 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.io.Notices;
 
 /**
- * The articles of a folder and its sub-folders, in the order of their names. Links are followed. Hidden files are left out
- * without a word, and so are {@code labels.csv}, {@code README} and what systems leave behind; other files that are left out
- * are told.
+ * Lists the article files of a folder recursively, sorted by name and following links. Hidden files, system files,
+ * {@code labels.csv} and {@code README} are skipped silently; other skipped files are reported.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
     private static final Set<String> NO_ARTICLES = Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX");
 
-    /** No other names in capitals: {@code NATO.md} is an article. */
+    /** Other upper-case names, such as {@code NATO.md}, are articles. */
     private static final Pattern ABOUT_THE_FOLDER =
             Pattern.compile("(README|LICEN[CS]E|NOTICE|COPYING|COPYRIGHT|AUTHORS"
                     + "|CONTRIBUT(ING|ORS)|CHANGE(S|LOG)|INSTALL|SECURITY|CODE_OF_CONDUCT|MANIFEST|LABELS)(\\.md)?");
@@ -40,7 +39,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     private final List<Path> files = new ArrayList<>();
     private final List<Path> others = new ArrayList<>();
 
-    /** A file to read, and where in the folder that the user named it was found, with a slash behind each name. */
+    /** A file and its subfolder within the input folder, with a slash after each name. */
     public record Source(String name, String folder) {}
 
     private FolderFiles(Path folder, Optional<Format> asked) {
@@ -48,7 +47,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         this.asked = asked;
     }
 
-    /** The articles of a folder, of one format if one is asked for; {@link InvalidInputException} if there are none. */
+    /** Lists a folder's articles, optionally of one format. Throws {@link InvalidInputException} if there are none. */
     public static List<Source> in(String name, Optional<Format> asked, Notices notices) throws IOException {
         FolderFiles found = new FolderFiles(Path.of(name), asked);
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
@@ -78,14 +77,14 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return !path.equals(folder) && isIgnored(String.valueOf(path.getFileName()));
     }
 
-    /** Whether what bears this name in a folder is no article, whatever its format. */
+    /** Returns whether a folder entry with this name is ignored in every format. */
     public static boolean isIgnored(String name) {
         return name.startsWith(".")
                 || NO_ARTICLES.contains(name)
                 || ABOUT_THE_FOLDER.matcher(name).matches();
     }
 
-    /** Whether a name says nothing of a format, as {@code part-00000}. */
+    /** Returns whether a name, such as {@code part-00000}, gives no hint of a format. */
     public static boolean hasNoSuffix(String name) {
         return !SUFFIX.matcher(name).find();
     }
@@ -97,7 +96,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-        // A link that is still one here leads nowhere, which is told when it is opened.
+        // A remaining link is broken, which is reported when it is opened.
         if ((attributes.isRegularFile() || attributes.isSymbolicLink()) && !isIgnored(file)) {
             (isWanted(String.valueOf(file.getFileName())) ? files : others).add(file);
         }
@@ -113,7 +112,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return asked.isEmpty() ? format.get().inFolders() : format.equals(asked) || text;
     }
 
-    /** A file that cannot be read is a failure when its turn comes; a link to a folder around it leads nowhere new. */
+    /** Keeps an unreadable file, which fails when it is opened, and ignores a link to an enclosing folder. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
         if (file.equals(folder)) {

@@ -19,11 +19,11 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.UnsupportedFormat;
 
 /**
- * What a file is, by what stands at its beginning; its suffix decides where that says nothing. What may be one thing as well
- * as another is refused with the option that decides it.
+ * Detects a file's format from its first bytes, or else from its suffix. An ambiguous file is refused with the option that resolves
+ * it.
  */
 final class FormatDetector {
-    /** So many bytes are looked at. */
+    /** The number of bytes examined. */
     static final int HEAD = 1 << 13;
 
     private static final Pattern PAGE = Pattern.compile("(?is)<(!doctype\\s+html|html)\\b.*");
@@ -56,14 +56,14 @@ final class FormatDetector {
     private static final Set<String> OTHER_COLUMNS = Set.of(
             "id", "label", "article", "paragraph", "title", "headline", "url", "date", "source", "site", "author");
 
-    /** So many lines may stand above the header of a table. */
+    /** The maximum number of lines above a table's header. */
     private static final int MOST_TITLES = 5;
 
     private static final int LONGEST_NAME = 40;
 
     private FormatDetector() {}
 
-    /** What a file is that begins so; {@link MalformedDataException} if it is not read or may be several things. */
+    /** Detects the format from the first bytes. Throws {@link MalformedDataException} if it is unsupported or ambiguous. */
     static Format detect(byte[] head, String name, ReadOptions options) {
         if (DataReaders.beginsParquet(head)) {
             return Format.PARQUET;
@@ -71,7 +71,7 @@ final class FormatDetector {
         if (DataReaders.beginsXlsx(head)) {
             return Format.XLSX;
         }
-        UnsupportedFormat.refuse(head); // whatever the user says that it is
+        UnsupportedFormat.refuse(head); // applies even if the user names a format
         if (options.format().isPresent()) {
             return options.format().get();
         }
@@ -106,7 +106,7 @@ final class FormatDetector {
                         || knownHeader(start(head), options, false).isPresent());
     }
 
-    /** The first characters, as far as the search for ASCII needs them. */
+    /** Decodes the first characters well enough to search for ASCII. */
     private static String start(byte[] head) {
         boolean little = EncodedInput.begins(head, 0xFF, 0xFE) || (head.length > 1 && head[0] != 0 && head[1] == 0);
         boolean big = EncodedInput.begins(head, 0xFE, 0xFF) || (head.length > 1 && head[0] == 0 && head[1] != 0);
@@ -117,7 +117,7 @@ final class FormatDetector {
                 .stripLeading();
     }
 
-    /** What a text or a body is that says so itself. */
+    /** Detects a format that identifies itself in the text. */
     static Optional<Format> byContent(byte[] head) {
         return byContent(start(Arrays.copyOf(head, Math.min(HEAD, head.length))), false);
     }
@@ -144,7 +144,7 @@ final class FormatDetector {
         return isMessage(start) ? Optional.of(Format.MHTML) : Optional.empty();
     }
 
-    /** Markup from its first element or document type on. */
+    /** Detects the kind of markup from its first element or doctype. */
     private static String withoutComments(String markup) {
         String rest = markup;
         while (rest.startsWith("<!--") || rest.startsWith("<?")) {
@@ -169,7 +169,7 @@ final class FormatDetector {
         return start.lines().findFirst().orElse("");
     }
 
-    /** A table if the first line names a column with the text; what looks like another table is refused. */
+    /** Detects a table whose first line names a text column, and refuses anything else that looks like a table. */
     private static Optional<Format> table(String start, ReadOptions options) {
         Optional<Format> known = knownTable(start, options);
         if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header))) {
@@ -188,7 +188,7 @@ final class FormatDetector {
         return table;
     }
 
-    /** The kind of table that begins here; below other lines only a header that names two usual columns counts. */
+    /** Detects the kind of table that begins here. Below other lines, a header must name two known columns. */
     private static Optional<Format> knownHeader(String start, ReadOptions options, boolean below) {
         for (List<String> header : headers(start)) {
             List<String> plain = header.stream().map(FormatDetector::plain).toList();
@@ -202,12 +202,12 @@ final class FormatDetector {
         return Optional.empty();
     }
 
-    /** "Text, photos and video" is no header. */
+    /** "Text, photos and video" is not a header. */
     private static boolean isProse(List<String> header) {
         return header.stream().anyMatch(column -> column.startsWith(" "));
     }
 
-    /** The columns that the first line names, by each separator that makes it a header and the next line a row. */
+    /** Returns the column names in the first line, for each separator that makes it a header and the next line a row. */
     private static List<List<String>> headers(String start) {
         List<String> lines = start.lines()
                 .filter(line ->

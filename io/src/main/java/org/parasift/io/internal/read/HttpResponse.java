@@ -16,19 +16,19 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.DamagedException;
 import org.parasift.train.io.Decompression;
 
-/** What a server has answered, as a crawler stored it; {@link #content} is what the page's author wrote. */
-@SuppressWarnings("ArrayRecordComponent") // answers are not compared
+/** An HTTP response as a crawler stored it; {@link #content} is its decoded body. */
+@SuppressWarnings("ArrayRecordComponent") // responses are not compared
 record HttpResponse(int status, Map<String, String> fields, byte[] body) {
     private static final Pattern STATUS = Pattern.compile("HTTP\\S* +(\\d{3})\\b.*");
 
     private static final Pattern INTERIM = Pattern.compile("HTTP\\S* +1(?!01)\\d\\d\\b.*");
 
-    /** Whether bytes begin like an answer. */
+    /** Returns whether the bytes begin like a response. */
     static boolean isAnswer(byte[] block) {
         return new String(block, 0, Math.min(4, block.length), StandardCharsets.ISO_8859_1).equals("HTTP");
     }
 
-    /** Takes an answer apart; lines of the header that are out of shape are passed over. */
+    /** Parses a response, skipping malformed header lines. */
     static HttpResponse parse(byte[] block) throws IOException {
         int start = 0;
         // Interim responses, such as 103 Early Hints, are headers without a body (RFC 9110, section 15.2).
@@ -77,15 +77,12 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
         return new String(block, from, to - from, StandardCharsets.ISO_8859_1).stripTrailing();
     }
 
-    /**
-     * A field of the header, whose name may be in any letter case; empty without it. Values of fields that stand there twice
-     * are joined by commas.
-     */
+    /** Returns a header field by case-insensitive name, or an empty string. Repeated fields are joined with commas. */
     String field(String name) {
         return fields.getOrDefault(name, "");
     }
 
-    /** The body as the page's author wrote it; {@link IOException} if it is damaged, cut off or too large. */
+    /** Returns the decoded body. Throws {@link IOException} if it is damaged, truncated or too large. */
     byte[] content(ReadOptions options, boolean truncated) throws IOException {
         boolean chunked = field("Transfer-Encoding").toLowerCase(Locale.ROOT).contains("chunked");
         byte[] sent = chunked ? joined(body, truncated) : body;
@@ -119,7 +116,7 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
         };
     }
 
-    /** The chunks of a body in one; a body that a crawler has joined already stays as it is. */
+    /** Joins the chunks of a body, unless the crawler has already done so. */
     private static byte[] joined(byte[] chunks, boolean truncated) throws IOException {
         ByteArrayOutputStream joined = new ByteArrayOutputStream(chunks.length);
         int next = 0;

@@ -7,19 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.parasift.io.document.Format;
 
-/** Files and standard input by the names that the user gives them. */
+/** Opens and names files and standard input. */
 public final class InputFiles {
-    /** What stands for standard input. */
+    /** The name of standard input on the command line. */
     public static final String STANDARD_INPUT = "-";
 
     private InputFiles() {}
 
-    /** What messages call an input. */
+    /** Returns an input's name for messages. */
     public static String shown(String name) {
         return name.equals(STANDARD_INPUT) ? "standard input" : name;
     }
 
-    /** What names the record of a file: its name without folders and suffixes. */
+    /** Returns the id of a file's record: its name without folders and suffixes. */
     public static String id(String name) {
         return Format.withoutSuffix(name.substring(Math.max(name.lastIndexOf('/'), name.lastIndexOf('\\')) + 1));
     }
@@ -29,7 +29,7 @@ public final class InputFiles {
             return standardInput;
         }
         Path file = Path.of(name);
-        // Only the old class reads pipes: the stream of Files asks them where it stands.
+        // Files.newInputStream queries the position, which fails on a pipe.
         return Files.isRegularFile(file) || !Files.exists(file)
                 ? Files.newInputStream(file)
                 : new FileInputStream(file.toFile());

@@ -16,9 +16,8 @@ import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.RecordOptions;
 
 /**
- * The lines of files and standard input as the bytes they are, many at a time: what {@code Documents} is for records, for
- * programs that want nothing but speed. Files are opened when their turn comes; a file that cannot be read, or not to its
- * end, gives a batch that says so in its place. Owned by one thread.
+ * Reads lines from files and standard input in batches of raw bytes, as a faster alternative to {@code Documents}. Files are opened
+ * lazily, and a read error yields a failed batch. Not thread-safe.
  */
 public final class LineBatches implements Closeable {
     private static final int SIZE = 1 << 18;
@@ -33,7 +32,7 @@ public final class LineBatches implements Closeable {
     private int held;
     private long line;
 
-    /** The lines of these files, of {@value InputFiles#STANDARD_INPUT} too; opens nothing yet. */
+    /** Creates a reader for files and {@value InputFiles#STANDARD_INPUT}, without opening any. */
     public LineBatches(List<String> names, ReadOptions options, InputStream standardInput) {
         this.names = new ArrayDeque<>(names);
         this.share = new ReadProgress(names);
@@ -42,18 +41,18 @@ public final class LineBatches implements Closeable {
     }
 
     /**
-     * Whole lines that follow each other; the last of a file may have no end.
+     * Consecutive complete lines. The last line of a file may lack a terminator.
      *
-     * @param name the file, as messages call it
-     * @param line the number of the first line in its file, counted from 1; 0 if not a line but the file has failed
-     * @param bytes the lines with their ends; not to be changed
-     * @param failure why there is no line here: one was too large, or the file cannot be read on; empty if there are lines
-     * @param largest most bytes that a line may have
+     * @param name the file name for messages
+     * @param line the number of the first line, counted from 1; 0 if the whole file failed
+     * @param bytes the lines with their terminators; must not be modified
+     * @param failure the error if a line is too large or the file is unreadable; otherwise empty
+     * @param largest the maximum line length in bytes
      */
     @SuppressWarnings("ArrayRecordComponent") // batches are not compared
     public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {}
 
-    /** The lines of a stream that is open. */
+    /** Reads the lines of an open stream. */
     static LineBatches over(InputStream open, String name, ReadOptions options) throws IOException {
         LineBatches batches = new LineBatches(List.of(), options, open);
         batches.name = name;
@@ -61,7 +60,7 @@ public final class LineBatches implements Closeable {
         return batches;
     }
 
-    /** The next batch; null at the end. */
+    /** Returns the next batch, or null at the end. */
     public @Nullable Batch next() {
         while (true) {
             try {
@@ -89,12 +88,12 @@ public final class LineBatches implements Closeable {
         share.onIdle(action);
     }
 
-    /** How much of all files has been read, 0 to 1; negative if their size is not known. */
+    /** Returns the fraction of all input read, or a negative number if its size is unknown. */
     public double share() {
         return share.share();
     }
 
-    /** What the buffer takes of the file that is open, or of the next one; null at the end of a file. */
+    /** Fills a batch from the open file or the next one. Returns null at the end of a file. */
     private @Nullable Batch read() throws IOException {
         InputStream open = in == null ? openNext() : in;
         while (true) {
@@ -145,7 +144,7 @@ public final class LineBatches implements Closeable {
         return false;
     }
 
-    /** Passes over a line that is too large, of which the buffer is full; what follows it is kept. */
+    /** Skips an oversized line that fills the buffer, and keeps what follows it. */
     private Batch withoutLine(InputStream open) throws IOException {
         line++;
         int end = 0;

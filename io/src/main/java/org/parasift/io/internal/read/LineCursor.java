@@ -7,7 +7,7 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
 
-/** Walks over the lines of a batch. Owned by one thread. */
+/** Iterates over the lines of a batch. Not thread-safe. */
 public final class LineCursor {
     private final LineBatches.Batch batch;
     private final TextDecoder decoder;
@@ -18,7 +18,7 @@ public final class LineCursor {
     private int next;
     private boolean plain;
 
-    /** Before the first line; the decoder counts what it replaces, and notices hear what else the user should know. */
+    /** Creates a cursor before the first line. The decoder counts replacements, and the notices receive warnings. */
     public LineCursor(LineBatches.Batch batch, TextDecoder decoder, Notices notices) {
         this.batch = batch;
         this.notices = notices;
@@ -26,7 +26,7 @@ public final class LineCursor {
         this.line = batch.line() - 1;
     }
 
-    /** Goes to the next line; false if there is none. */
+    /** Advances to the next line, and returns false if there is none. */
     public boolean advance() {
         byte[] bytes = batch.bytes();
         if (next == bytes.length) {
@@ -35,7 +35,7 @@ public final class LineCursor {
         line++;
         start = next;
         end = start;
-        // Below 0 at the end if a byte is beyond ASCII or NUL, which have to be looked at.
+        // Becomes negative if any byte is non-ASCII or NUL, which requires full decoding.
         int odd = 0;
         while (end < bytes.length && bytes[end] != '\n') {
             odd |= bytes[end] | (bytes[end] - 1);
@@ -49,12 +49,12 @@ public final class LineCursor {
         return true;
     }
 
-    /** The number of the line in its file, counted from 1. */
+    /** Returns the line number in the file, counted from 1. */
     public long line() {
         return line;
     }
 
-    /** The text of the line, trimmed; {@link InvalidInputException} if it is too large, blank, or no text. */
+    /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, blank or not text. */
     public String text() {
         if (end - start > batch.largest()) {
             throw new InvalidInputException(

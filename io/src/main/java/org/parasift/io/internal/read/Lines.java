@@ -10,7 +10,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
 
-/** A text a line, each an article of one paragraph. A blank or malformed line is a failed record, and the next follows. */
+/** Reads each line as an article of one paragraph. A blank or malformed line becomes a failed record. */
 final class Lines extends DocumentReader {
     private final LineBatches batches;
     private @Nullable LineCursor cursor;

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.parasift.train.io.CountedInput;
 
-/** How much of some files has been read. Owned by one thread. */
+/** Tracks how much of the input has been read. Not thread-safe. */
 public final class ReadProgress {
     private final List<String> names;
     private long before;
@@ -18,12 +18,12 @@ public final class ReadProgress {
     private long all;
     private Runnable idle = () -> {};
 
-    /** Of files and {@value InputFiles#STANDARD_INPUT}; looks at none of them yet. */
+    /** Creates a tracker for files and {@value InputFiles#STANDARD_INPUT}, without accessing them. */
     public ReadProgress(List<String> names) {
         this.names = List.copyOf(names);
     }
 
-    /** The bytes of one of the files as they are on disk, counted when they are read. */
+    /** Returns a file's raw bytes as a stream that counts them. */
     public InputStream counted(InputStream raw, String name) {
         boolean mayBlock = mayBlock(name);
         before += now.count();
@@ -39,7 +39,7 @@ public final class ReadProgress {
         return now;
     }
 
-    /** Returns whether an input is a pipe or device, and the caller has asked to hear when it is idle. */
+    /** Returns whether an input is a pipe or device and an idle action is set. */
     public boolean mayBlock(String name) {
         return watched && (name.equals(InputFiles.STANDARD_INPUT) || !new File(name).isFile());
     }
@@ -50,7 +50,7 @@ public final class ReadProgress {
         watched = true;
     }
 
-    /** 0 to 1; negative if the size of a file is not known. */
+    /** Returns the fraction read, or a negative number if a file's size is unknown. */
     public double share() {
         if (all == 0) {
             all = size();
@@ -58,7 +58,7 @@ public final class ReadProgress {
         return all < 0 ? -1 : Math.min(1, (double) (before + now.count()) / Math.max(1, all));
     }
 
-    /** The bytes of all files; -1 if one of them is a stream or cannot be asked. */
+    /** The total size in bytes, or -1 if any input's size is unknown. */
     private long size() {
         long size = 0;
         for (String name : names) {

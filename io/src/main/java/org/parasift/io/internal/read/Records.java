@@ -29,11 +29,11 @@ import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
 /**
- * The records of a table or of JSON as documents. In a table with the columns of article and paragraph, the rows that name an
- * article are its paragraphs; else every record is a text of its own.
+ * Converts table rows and JSON objects to documents. Rows with article and paragraph columns are grouped into articles; otherwise
+ * each record is a separate text.
  */
 final class Records extends DocumentReader {
-    /** Chars of rows that are held to find those of one article; less where there is little memory. */
+    /** The number of chars buffered to group rows into articles, reduced for small heaps. */
     private static final long HELD = Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final DataReader reader;
@@ -51,7 +51,7 @@ final class Records extends DocumentReader {
     private long position;
     private String lastArticle = "";
 
-    /** The records that a reader gives: JSON, or a table of this format. */
+    /** Wraps a reader of JSON or of a table in the given format. */
     Records(DataReader reader, String name, Format format, ReadOptions options) {
         super(reader, name, options, reader.notices());
         this.reader = reader;

@@ -13,8 +13,8 @@ import org.parasift.train.io.DamagedException;
 import org.parasift.train.io.RecordOptions;
 
 /**
- * The records of a WARC file, or of its predecessor ARC, one after the other. What is out of shape costs its own record: the
- * next one is looked for at the beginning of a line. Owned by one thread.
+ * Reads the records of a WARC or ARC file in order. After a malformed record, it searches for the next one at the start of a line.
+ * Not thread-safe.
  */
 final class WarcRecords {
     private static final byte[] VERSION = "WARC/".getBytes(StandardCharsets.US_ASCII);
@@ -33,25 +33,23 @@ final class WarcRecords {
     private long passed;
     private String before = "";
 
-    /** The first line of an ARC record that was found ahead; empty if none was. */
+    /** The first line of an ARC record that was read ahead, or an empty string. */
     private String arcLine = "";
 
     private boolean hasArc;
 
-    /** What is wrong with the record behind the last one; empty if that is not known yet. */
+    /** The error in the next record if it is already known, or an empty string. */
     private String damage = "";
 
-    /**
-     * A record: its header and what it holds, not to be changed. Or why it cannot be used, else {@code wrong} is empty.
-     */
+    /** A record's header and block, which must not be modified. {@code wrong} is empty unless the record is unusable. */
     @SuppressWarnings("ArrayRecordComponent") // entries are not compared
     record Entry(Map<String, String> fields, byte[] block, String wrong) {
-        /** A field of its header, whose name may be in any letter case; empty without it, the first if there are two. */
+        /** Returns the first header field with this case-insensitive name, or an empty string. */
         String field(String name) {
             return fields.getOrDefault(name, "");
         }
 
-        /** Chars of its header and bytes that it holds. */
+        /** Returns the size of the header in chars plus that of the block in bytes. */
         long size() {
             long size = block.length;
             for (Map.Entry<String, String> field : fields.entrySet()) {
@@ -61,13 +59,13 @@ final class WarcRecords {
         }
     }
 
-    /** The records of a stream; blocks of more than {@code largest} bytes are passed over. */
+    /** Creates a reader that skips blocks of more than {@code largest} bytes. */
     WarcRecords(InputStream in, long largest) {
         this.in = in;
         this.largest = Math.min(largest, Integer.MAX_VALUE - 8);
     }
 
-    /** The next record, or why there is none here; null at the end. */
+    /** Returns the next record or error, or null at the end. */
     @Nullable
     Entry next() throws IOException {
         if (!damage.isEmpty()) {
@@ -141,7 +139,7 @@ final class WarcRecords {
         }
         long length = Long.parseLong(promised);
         if (length > largest) {
-            // The beginning tells whether this is a page at all.
+            // The first bytes show whether this is a page.
             byte[] head = block((int) Math.min(length, BUFFER));
             long left = length - head.length;
             for (; left > 0 && peek() >= 0; left -= skip(left)) {}
@@ -150,7 +148,7 @@ final class WarcRecords {
         }
         byte[] block = block((int) length);
         try {
-            // Packed records tell behind their last byte whether they are damaged.
+            // Damage in a compressed record may be detected only after its last byte.
             int lines = passBlanks();
             boolean follows = peek() < 0 || isVersion() || hasArc;
             if (block.length == length && (lines > 1 || follows)) {
@@ -188,7 +186,7 @@ final class WarcRecords {
                         : "a wrong length (more than the " + length + " promised bytes)");
     }
 
-    /** As many bytes as there are of those that a record promises. */
+    /** Reads the declared number of bytes, or as many as remain. */
     private byte[] block(int length) throws IOException {
         byte[] block = new byte[Math.min(length, 1 << 20)];
         int read = 0;
@@ -204,7 +202,7 @@ final class WarcRecords {
         return read == block.length ? block : Arrays.copyOf(block, read);
     }
 
-    /** Passes over lines until one begins as a record does. */
+    /** Skips lines until one begins a record. */
     private void findNext() throws IOException {
         while (peek() >= 0 && !isVersion() && arcLine.isEmpty()) {
             if (hasArc) {
@@ -224,7 +222,7 @@ final class WarcRecords {
         return skipped;
     }
 
-    /** Passes over what may stand between records, and counts the line ends in it. */
+    /** Skips the padding between records, and counts its line ends. */
     private int passBlanks() throws IOException {
         int lines = 0;
         for (int b = peek(); b == '\n' || b == '\r' || b == ' ' || b == 0; b = peek()) {
@@ -234,7 +232,7 @@ final class WarcRecords {
         return lines;
     }
 
-    /** The next byte, which stays; -1 at the end. */
+    /** Returns the next byte without consuming it, or -1 at the end. */
     private int peek() throws IOException {
         if (next == held) {
             passed += held;
@@ -246,7 +244,7 @@ final class WarcRecords {
         return held == 0 ? -1 : buffer[next] & 0xFF;
     }
 
-    /** Whether a WARC record begins here. */
+    /** Returns whether a WARC record begins here. */
     private boolean isVersion() throws IOException {
         if (peek() != VERSION[0]) {
             return false;
@@ -262,7 +260,7 @@ final class WarcRecords {
                 && Arrays.equals(buffer, next, next + VERSION.length, VERSION, 0, VERSION.length);
     }
 
-    /** A line without its end; what is too long to be one is cut. */
+    /** Reads a line without its terminator, truncating it if it is too long. */
     private String line() throws IOException {
         StringBuilder line = new StringBuilder();
         int b = peek();

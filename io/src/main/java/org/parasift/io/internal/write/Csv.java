@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import org.apache.commons.csv.CSVFormat;
 
-/** Writes CSV by RFC 4180, with line feeds: a value is quoted when it must be. */
+/** Writes RFC 4180 CSV with line feeds, quoting values where required. */
 public final class Csv {
     private static final CSVFormat FORMAT =
             CSVFormat.RFC4180.builder().setRecordSeparator('\n').get();

@@ -25,7 +25,7 @@ public final class JsonRecords {
         return ours;
     }
 
-    /** Adds the article's outcome unless it is the usual one. */
+    /** Adds the article's outcome unless it is the default. */
     public static JsonWriter withOutcome(JsonWriter ours, Outcome outcome) {
         return outcome == Outcome.USUAL ? ours : ours.put("outcome", outcome.field());
     }

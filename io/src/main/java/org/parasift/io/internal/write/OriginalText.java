@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 
-/** Puts a cleaned text and the record of what was removed from it together again; {@link RemovedRecord} describes that record. */
+/** Rebuilds an original from its cleaned text and its {@link RemovedRecord}. */
 final class OriginalText {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private OriginalText() {}
 
-    /** The original of a text; {@link MalformedDataException} if what was kept does not belong to what was removed. */
+    /** Rebuilds a text. Throws {@link MalformedDataException} if the cleaned text does not match the log. */
     static String of(JsonNode record, String kept) {
         if (kept.length() != record.path("kept").asInt()) {
             throw new MalformedDataException(
@@ -34,7 +34,7 @@ final class OriginalText {
             original.append(kept, at, at + before).append(span.path("text").asText());
             at += before;
         }
-        // A line end that clean added to a text without one goes again.
+        // Remove the line terminator that clean added to a text without one.
         original.append(kept, at, at + Math.max(0, Math.min(kept.length() - at, length - original.length())));
         if (original.length() != length) {
             throw new MalformedDataException(
@@ -43,7 +43,7 @@ final class OriginalText {
         return original.toString();
     }
 
-    /** The original of a record that was written as a line of JSON: the line it was, or the text. */
+    /** Rebuilds a record that was written as JSONL: its original line, or its text. */
     static String ofLine(JsonNode record, String line) {
         try {
             if (!record.has("at")) {
@@ -94,7 +94,7 @@ final class OriginalText {
         return row.substring(0, start) + CleanedTable.quote(text, separator.charAt(0)) + row.substring(end);
     }
 
-    /** Offset after the string that begins at {@code start}. */
+    /** Returns the offset after the string that begins at {@code start}. */
     static int literalEnd(String line, int start) {
         if (start >= line.length() || line.charAt(start) != '"') {
             throw new MalformedDataException(0, "a line without the expected text field");

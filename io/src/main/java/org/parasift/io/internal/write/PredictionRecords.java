@@ -53,7 +53,7 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         };
     }
 
-    /** A line with one more column, for the phrase that decided. */
+    /** Formats a line with an extra column for the phrase rule that applied. */
     private String withReason(String line, String reason) {
         return !reasons ? line : line.substring(0, line.length() - 1) + "," + Csv.line(reason);
     }

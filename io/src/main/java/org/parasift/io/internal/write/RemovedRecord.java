@@ -15,7 +15,7 @@ import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
 
 /**
- * What {@code clean --removed} keeps of a record: a line of JSON with which {@code restore} gets the original back.
+ * Formats the JSON line that {@code clean --removed} logs for a record, from which {@code restore} rebuilds the original.
  *
  * <pre>
  * {"id": "a1", "kept": 410, "original": 512, "spans": [{"index": 3, "start": 90, "end": 192, "label": "spam",
@@ -37,11 +37,11 @@ public final class RemovedRecord {
     private RemovedRecord() {}
 
     /**
-     * The line of a cleaned record.
+     * Formats the log line of a cleaned record.
      *
-     * @param kept chars of its text as it was written
-     * @param file the file it was written to in a folder; empty without one
-     * @param asJson whether it was written as a line of JSON
+     * @param kept the length of the written text in chars
+     * @param file its file in the output folder, or an empty string
+     * @param asJson whether it was written as JSONL
      */
     public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
         boolean plain = text.origin().format() == Format.TEXT;
@@ -111,7 +111,7 @@ public final class RemovedRecord {
         return rows.stream().map(TableRow::source).collect(Collectors.joining()).getBytes(StandardCharsets.ISO_8859_1);
     }
 
-    /** Where in its line a text stood, and what else it takes to get that line back. */
+    /** Adds the text's position in its line, and whatever else is needed to rebuild the line. */
     private static void putPlace(JsonWriter line, JsonObject original, String text) {
         EarlierResult.in(original).ifPresent(earlier -> line.put("earlierAt", earlier.start())
                 .put("earlier", original.line().substring(earlier.start(), earlier.end())));
@@ -133,7 +133,7 @@ public final class RemovedRecord {
         }
     }
 
-    /** The line of a record that could not be processed. */
+    /** Formats the log line of a record that could not be processed. */
     public static String failed(Document.Failed record, boolean asJson) {
         JsonWriter line = failure(record, asJson);
         return (asJson ? line.put("to", "jsonl") : line) + "\n";
@@ -151,7 +151,7 @@ public final class RemovedRecord {
         return line;
     }
 
-    /** The line that stands for blank lines after the last record. */
+    /** Formats the log line for the blank lines after the last record. */
     public static String blank(String text) {
         return text.isEmpty() ? "" : new JsonWriter().put("before", text) + "\n";
     }

@@ -47,7 +47,7 @@ public final class Restorer {
         return number;
     }
 
-    /** Where the originals go. */
+    /** Receives the restored records. */
     public interface Sink {
         void write(String name, byte[] original) throws IOException;
     }
@@ -131,7 +131,7 @@ public final class Restorer {
         return record.path("to").asText().equals("jsonl");
     }
 
-    /** A record that could not be read then cannot be restored now. */
+    /** Reports a record that cannot be restored because clean could not read it. */
     private boolean isLost(JsonNode record) {
         boolean lost = record.path("status").asText().equals("error");
         if (lost) {
@@ -160,7 +160,7 @@ public final class Restorer {
         throw mismatch("a line that clean did not write");
     }
 
-    /** The chars up to the next line feed; a carriage return may stand inside of JSON. */
+    /** Reads up to the next line feed. A carriage return may be part of the JSON. */
     private static @Nullable String line(BufferedReader from) throws IOException {
         int c = from.read();
         if (c < 0) {

@@ -20,10 +20,10 @@ public final class Plot {
 
     private final StringBuilder svg = new StringBuilder();
 
-    /** Names are placed last, when everything is there that they may not cover. */
+    /** Labels are placed last, once everything that they must avoid has been drawn. */
     private final List<Named> names = new ArrayList<>();
 
-    /** Points of lines and dots, close to each other, which no name may cover. */
+    /** Sample points of lines and dots, which labels must not cover. */
     private final List<double[]> drawn = new ArrayList<>();
 
     private final List<Box> taken = new ArrayList<>();
@@ -54,7 +54,7 @@ public final class Plot {
         }
     }
 
-    /** A dot that has a name. */
+    /** A labelled dot. */
     private record Named(String style, double x, double y, String name) {}
 
     /** The bounds of a label. */
@@ -156,7 +156,7 @@ public final class Plot {
         element("<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"%.1f\"/>", style, x(atX), y(atY), radius);
     }
 
-    /** Points of a straight line, close to each other. */
+    /** Returns closely spaced points on a straight line. */
     private static List<double[]> between(double fromX, double fromY, double toX, double toY) {
         int steps = 1 + (int) (Math.hypot(toX - fromX, toY - fromY) / 2);
         List<double[]> points = new ArrayList<>();
@@ -176,7 +176,7 @@ public final class Plot {
         }
     }
 
-    /** Beside its dot if nothing is covered there, else as near as possible. */
+    /** Places a label next to its dot, or at the nearest free position. */
     private void place(Named dot) {
         double width = CHAR * dot.name.length();
         double level = Math.max(TOP + LINE, Math.min(frame.height - BOTTOM - 5, dot.y + 4));
