@@ -135,7 +135,7 @@ public final class NewsFolds {
         return sites ? site : Integer.toString(data.clusterOf(article));
     }
 
-    /** Groups from the largest to the smallest, each to the part that has least of what the group has most of. */
+    /** Assigns groups, largest first, to the fold with the fewest labelled rows, or else unlabelled articles, or else page lines. */
     private Map<String, Integer> deal(int folds, long seed) {
         if (folds < 2) {
             throw new IllegalArgumentException(folds + " folds (expected at least 2)");
@@ -145,9 +145,8 @@ public final class NewsFolds {
         Map<String, Integer> articles = count(
                 data.raw(), article -> group(article.site(), article.article().id()));
         TreeSet<String> all = new TreeSet<>(rows.keySet());
-        if (sites) {
-            data.pages().forEach(row -> all.add(row.site()));
-        }
+        Map<String, Integer> lines = sites ? count(data.pages(), Example::site) : Map.of();
+        all.addAll(lines.keySet());
         all.addAll(articles.keySet());
         List<String> order = new ArrayList<>(all);
         Collections.shuffle(order, new Random(seed));
@@ -155,9 +154,11 @@ public final class NewsFolds {
                 .thenComparingInt(group -> -articles.getOrDefault(group, 0)));
         int[] filledRows = new int[folds];
         int[] filledArticles = new int[folds];
+        int[] filledLines = new int[folds];
         Map<String, Integer> dealt = new LinkedHashMap<>();
         for (String group : order) {
-            int[] filled = rows.containsKey(group) ? filledRows : filledArticles;
+            int[] filled =
+                    rows.containsKey(group) ? filledRows : articles.containsKey(group) ? filledArticles : filledLines;
             int least = 0;
             for (int fold = 1; fold < folds; fold++) {
                 least = filled[fold] < filled[least] ? fold : least;
@@ -165,6 +166,7 @@ public final class NewsFolds {
             dealt.put(group, least);
             filledRows[least] += rows.getOrDefault(group, 0);
             filledArticles[least] += articles.getOrDefault(group, 0);
+            filledLines[least] += lines.getOrDefault(group, 0);
         }
         return dealt;
     }
