@@ -9,7 +9,7 @@
   </parent>
   <artifactId>parasift-classify</artifactId>
   <name>Parasift classify</name>
-  <description>Turns vectors into labels, probabilities, decisions and reasons.</description>
+  <description>Paragraph classification, article cleaning and the built-in models.</description>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

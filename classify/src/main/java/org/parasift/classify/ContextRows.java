@@ -5,7 +5,7 @@ import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 
-/** Extracts training rows for the {@linkplain Model#withSecondTrees second-stage model}. Owned by one thread. */
+/** Extracts training rows for the {@linkplain Model#withSecondTrees second-stage model}. Not thread-safe. */
 public final class ContextRows {
     /** The column with the greater of the first-stage scores for boilerplate and for text from unrelated articles. */
     public static final String FIRST_SCORE = "context:first";

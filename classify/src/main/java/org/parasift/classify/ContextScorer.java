@@ -69,6 +69,14 @@ final class ContextScorer {
         return List.copyOf(names);
     }
 
+    /** Returns whether second-stage trees have the expected columns. Some stored models predate {@link VoiceColumns}. */
+    static boolean accepts(List<String> columns, List<String> second) {
+        List<String> all = names(columns);
+        return second.equals(all)
+                || (LayoutColumns.applyTo(columns)
+                        && second.equals(all.subList(0, all.size() - VoiceColumns.NAMES.size())));
+    }
+
     /** Returns whether the model has {@link LayoutColumns}, so that articles must be opened as a {@link Layout}. */
     boolean readsLayout() {
         return layout != null;
@@ -87,8 +95,8 @@ final class ContextScorer {
     }
 
     /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
-    String storySentence(int paragraph) {
-        return layout == null ? "" : layout.storySentence(paragraph);
+    String storySentence(FeatureExtractor extractor, int paragraph) {
+        return layout == null ? "" : layout.storySentence(extractor, paragraph);
     }
 
     /** Returns whether the second stage applies to the text that was read: a lone paragraph has no context. */

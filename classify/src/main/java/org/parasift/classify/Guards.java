@@ -141,7 +141,7 @@ final class Guards {
     /** Scores the story sentence of a paragraph that {@code whole} just classified as spam; null if it has none. */
     @Nullable
     ParagraphPredictor byStorySentence(ParagraphPredictor whole, int paragraph) {
-        return layout == null || whole.trees().storySentence(judged(paragraph)).isEmpty()
+        return layout == null || whole.storySentence(judged(paragraph)).isEmpty()
                 ? null
                 : mixed.score(whole, layout, judged(paragraph));
     }

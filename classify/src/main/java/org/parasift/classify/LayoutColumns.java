@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
-import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.features.FeatureExtractor;
-import org.parasift.features.Page;
 import org.parasift.text.Paragraph;
 
 /**
@@ -36,7 +34,8 @@ final class LayoutColumns {
                     named("line:", "table update comment-marker copies copies-before sentences best-sentence"),
                     named("line:", "best-sentence-page best-sentence-notice best-sentence-chars worst-sentence"),
                     named("context:", "error-page links-around numbers-around from-headline after-comment-marker"),
-                    named("context:", "comment-markers comments-around page-before page-after"))
+                    named("context:", "comment-markers comments-around page-before page-after"),
+                    VoiceColumns.NAMES.stream())
             .flatMap(names -> names)
             .toList();
 
@@ -53,9 +52,7 @@ final class LayoutColumns {
     private static final int SHORT_LINE = 50;
     private static final int LONGEST_CELL = 20;
     private static final int SHORTEST_SENTENCE = 25;
-    private static final int SHORTEST_STORY_SENTENCE = 12;
     private static final int PROSE = 60;
-    private static final int MOST_SENTENCES = 24;
     private static final int FAR = 40;
 
     /** Paragraphs with a lower first-stage score are kept anyway, so their sentences are not scored. */
@@ -64,15 +61,11 @@ final class LayoutColumns {
     /** Text with a lower error-page score is clearly not an error message. */
     private static final float UNLIKE_ERROR = -6;
 
-    /** The spam score of an unmistakable prompt such as "Subscribe now." */
-    private static final float BLATANT = 4;
-
-    /** Stands for the score of a sentence or neighbour that does not exist. */
-    private static final float NONE = 12;
+    private static final float NONE = SentenceScores.NONE;
 
     private final int[] scoreColumns;
-    private final Page sentence = new Page();
-    private final float[] sentenceRow;
+    private final SentenceScores sentences;
+    private final VoiceColumns voice = new VoiceColumns();
     private final Map<String, int[]> copies = new HashMap<>();
 
     /** Counts paragraphs by length, so that those with a unique length need no hashing. */
@@ -103,11 +96,12 @@ final class LayoutColumns {
         int[] copies = {};
         int afterCommentMarker;
         String storySentence = "";
+        boolean searched;
     }
 
     LayoutColumns(List<String> columns) {
         scoreColumns = SCORES.stream().mapToInt(columns::indexOf).toArray();
-        sentenceRow = new float[columns.size()];
+        sentences = new SentenceScores(scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE], columns.size());
     }
 
     /** Returns whether a model with these first-stage columns has layout features. */
@@ -145,6 +139,7 @@ final class LayoutColumns {
         if (layout == null) {
             return;
         }
+        voice.open(size);
         copies.clear();
         Arrays.fill(lengths, 0);
         for (Paragraph paragraph : layout.article().paragraphs()) {
@@ -155,6 +150,7 @@ final class LayoutColumns {
         for (int p = 0; p < size; p++) {
             Line line = lines[p];
             line.text = layout.article().text(p);
+            voice.add(line.text, line.scores[COMMENT], line.scores[NOTICE]);
             line.first = first[p * outputs];
             line.form = LineForm.at(p, layout.forms());
             headline = line.form == LineForm.HEADLINE ? p : headline;
@@ -167,7 +163,6 @@ final class LayoutColumns {
                     ? new int[1]
                     : copies.computeIfAbsent(line.text, text -> new int[1]);
             line.copiesBefore = line.copies[0]++;
-            line.storySentence = "";
             line.afterCommentMarker = distance;
             distance = line.isCommentMarker ? 1 : Math.min(FAR, distance + 1);
         }
@@ -217,7 +212,9 @@ final class LayoutColumns {
         into[at++] = line.isCommentMarker ? 1 : 0;
         into[at++] = line.copies[0];
         into[at++] = line.copiesBefore;
-        at = fillSentences(extractor, line, textStart, into, at);
+        line.storySentence = sentences.fill(extractor, line.text, textStart, line.first > CLEARLY_STORY, into, at);
+        line.searched = false;
+        at += SentenceScores.COLUMNS;
         int links = 0;
         int numbers = 0;
         int markers = 0;
@@ -241,56 +238,20 @@ final class LayoutColumns {
         into[at++] = markers;
         into[at++] = prose == 0 ? -NONE : comments / prose;
         into[at++] = p == 0 ? NONE : lines[p - 1].scores[PAGE];
-        into[at] = p + 1 == size ? NONE : lines[p + 1].scores[PAGE];
+        into[at++] = p + 1 == size ? NONE : lines[p + 1].scores[PAGE];
+        voice.fill(p, into, at);
     }
 
-    /** Scores each sentence alone, so that boilerplate attached to a story sentence does not hide it. */
-    private int fillSentences(FeatureExtractor extractor, Line line, int textStart, float[] into, int at) {
-        String text = line.text;
-        Arrays.fill(into, at + 1, at + 4, NONE);
-        into[at + 5] = -NONE;
-        int start = textStart;
-        int best = 0;
-        boolean opensAsNotice = false;
-        while (start < text.length() && into[at] < MOST_SENTENCES) {
-            int end = line.first > CLEARLY_STORY ? SentenceEnds.next(text, start) : text.length();
-            float spam = line.scores[SPAM];
-            float page = line.scores[PAGE];
-            float notice = line.scores[NOTICE];
-            if (end - start < text.length()) {
-                sentence.open(text.substring(start, end), extractor.tokenizer());
-                extractor.fill(sentence, 0, sentenceRow);
-                spam = sentenceRow[scoreColumns[SPAM]];
-                page = sentenceRow[scoreColumns[PAGE]];
-                notice = sentenceRow[scoreColumns[NOTICE]];
-            }
-            opensAsNotice |= start == textStart && spam + page > 0 && (spam < BLATANT || end - start > PROSE);
-            into[at]++;
-            if (end - start >= SHORTEST_STORY_SENTENCE
-                    && SentenceEnds.isTerminated(text, end)
-                    && spam + page < into[at + 1] + into[at + 2]) {
-                into[at + 1] = spam;
-                into[at + 2] = page;
-                into[at + 3] = notice;
-                into[at + 4] = end - start;
-                best = start;
-            }
-            into[at + 5] = Math.max(into[at + 5], spam);
-            start = text.startsWith(" ", end) ? end + 1 : end;
+    /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
+    String storySentence(FeatureExtractor extractor, int p) {
+        if (p >= size || lines[p].form == LineForm.NOTE || lines[p].form == LineForm.LINKS) {
+            return "";
         }
-        // Biographies and appeals also have story-like sentences, but they open with one about the author or the
-        // outlet.
-        boolean mixed = into[at + 1] + into[at + 2] < 0
-                && into[at + 3] < -1
-                && !opensAsNotice
-                && (into[at + 5] > 1 || textStart > 0)
-                && (best == textStart || text.charAt(best + (int) into[at + 4] - 1) != '?');
-        line.storySentence = mixed ? text.substring(best, best + (int) into[at + 4]) : "";
-        return at + 6;
-    }
-
-    /** Returns the most story-like sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
-    String storySentence(int p) {
-        return p < size ? lines[p].storySentence : "";
+        Line line = lines[p];
+        if (line.storySentence.isEmpty() && !line.searched) {
+            line.searched = true;
+            line.storySentence = sentences.unseparated(extractor, line.text);
+        }
+        return line.storySentence;
     }
 }

@@ -35,7 +35,7 @@ final class MixedParagraphs {
             List<String> texts = new ArrayList<>();
             for (int p = 0; p < layout.article().paragraphs().size(); p++) {
                 whole.predict(p);
-                String sentence = whole.scores()[0] > 0 ? whole.trees().storySentence(p) : "";
+                String sentence = whole.scores()[0] > 0 ? whole.storySentence(p) : "";
                 texts.add(sentence.isEmpty() ? layout.article().text(p) : sentence);
             }
             whole.predict(paragraph);

@@ -101,6 +101,11 @@ final class ParagraphPredictor {
         return scratch.trees();
     }
 
+    /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
+    String storySentence(int paragraph) {
+        return scratch.trees().storySentence(pipeline.extractor(), paragraph);
+    }
+
     /** Returns the open text. */
     Page page() {
         return page;

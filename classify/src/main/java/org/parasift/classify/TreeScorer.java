@@ -25,7 +25,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
         if (second.isPresent()
                 && (trees.outputs() < 2
                         || second.get().outputs() > ContextScorer.MOST_OUTPUTS
-                        || !second.get().columns().equals(ContextScorer.names(trees.columns())))) {
+                        || !ContextScorer.accepts(trees.columns(), second.get().columns()))) {
             throw new IllegalArgumentException("trees of " + second.get().outputs() + " scores over "
                     + second.get().columns().size() + " columns do not go with first ones of " + trees.outputs()
                     + " scores over " + trees.columns().size());

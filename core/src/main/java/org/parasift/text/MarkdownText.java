@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class MarkdownText {
     /** Text without any of these has no marks. */
-    private static final List<String> SIGNS = List.of("](", "*", "_", "\\", "#");
+    private static final String SIGNS = "*_\\#";
 
     /** In place of a mark that is taken out. */
     private static final char GONE = 0;
@@ -102,7 +102,12 @@ public final class MarkdownText {
     }
 
     private static boolean isPlain(String text) {
-        return SIGNS.stream().noneMatch(text::contains);
+        for (int i = 0; i < SIGNS.length(); i++) {
+            if (text.indexOf(SIGNS.charAt(i)) >= 0) {
+                return false;
+            }
+        }
+        return text.indexOf(']') < 0 || !text.contains("](");
     }
 
     /** Where the words of a heading begin, behind up to six signs and a space; 0 if the line is none. */

@@ -178,6 +178,22 @@ public final class FeatureExtractor {
         }
     }
 
+    /**
+     * Writes only the text score columns, at the positions where {@link #fill} writes them. This skips the other analyses.
+     *
+     * @param page the open text
+     * @param paragraph the paragraph's index
+     * @param into the row, with room for all {@link #columns}
+     */
+    public void fillTextScores(Page page, int paragraph, float[] into) {
+        attach(page);
+        for (int i = 0; i < columnFamilies.length; i++) {
+            if (columnFamilies[i] instanceof FeatureFamily.TextScores) {
+                columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);
+            }
+        }
+    }
+
     private void fillTerms(Page page, int paragraph, float[] into) {
         Arrays.fill(into, columns.length, columns.length + terms.size(), 0);
         FeatureVector present = new FeatureVector();
@@ -190,10 +206,14 @@ public final class FeatureExtractor {
         }
     }
 
-    private void fillFamilies(Page page, int paragraph, float[] into) {
+    private void attach(Page page) {
         if (!page.isReadBy(this)) {
             page.readBy(this, lexicon, seenLines, scorer == null ? null : new ArticleScorer(page, bags, scorer));
         }
+    }
+
+    private void fillFamilies(Page page, int paragraph, float[] into) {
+        attach(page);
         for (int i = 0; i < columnFamilies.length; i++) {
             columnFamilies[i].fill(page, paragraph, into, firstColumn[i]);
         }

@@ -18,6 +18,7 @@ public final class Layout {
     private final boolean[] isTable;
 
     /** Analyzes an article whose paragraphs are its lines. */
+    @SuppressWarnings("ReferenceEquality") // the steps return their argument if they change nothing
     public Layout(Article source) {
         Article lines = normalized(source);
         Article plain = MarkdownText.plain(lines);
@@ -34,7 +35,7 @@ public final class Layout {
         }
         Article marked = count == paragraphOf.length ? lines : join(lines, groups);
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
-        forms = LineForms.of(marked, article);
+        forms = LineForms.of(marked, article, article == source);
     }
 
     /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */

@@ -65,16 +65,25 @@ public final class LineForms {
 
     private final Map<Integer, LineForm> forms = new HashMap<>();
 
-    private LineForms(Article article) {
-        char[] text = article.text().toCharArray();
-        lines = article.paragraphs().stream()
-                .map(p -> new String(text, p.start(), Tokenizer.normalize(text, p.start(), p.end()) - p.start()))
-                .toArray(String[]::new);
+    private LineForms(Article article, boolean normalized) {
+        lines = new String[article.paragraphs().size()];
+        for (int p = 0; p < lines.length; p++) {
+            lines[p] = article.text(p);
+            if (!normalized) {
+                char[] chars = lines[p].toCharArray();
+                lines[p] = new String(chars, 0, Tokenizer.normalize(chars, 0, chars.length));
+            }
+        }
     }
 
-    /** The paragraphs of an article that have a form, by their numbers; {@code plain} is the article without marks of Markdown. */
+    /** Returns the forms of an article's paragraphs, by index; {@code plain} is the article without Markdown syntax. */
     public static Map<Integer, LineForm> of(Article article, Article plain) {
-        LineForms found = new LineForms(plain);
+        return of(article, plain, false);
+    }
+
+    /** Does the same, and skips normalization if {@code plain} is known not to need it. */
+    static Map<Integer, LineForm> of(Article article, Article plain, boolean normalized) {
+        LineForms found = new LineForms(plain, normalized);
         found.addLines();
         String text = article.text();
         if (text.contains("](") || text.contains("# ")) {
