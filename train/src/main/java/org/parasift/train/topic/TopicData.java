@@ -43,6 +43,11 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     /** The name of the label file that adds to and overrides the other topic labels. */
     public static final String LABELS = "topics.csv";
 
+    /** Model-written news briefs from countries and sections that the real articles lack, relative to the label folder. */
+    private static final String BRIEFS = "synthetic/briefs.jsonl";
+
+    private static final double BRIEF_WEIGHT = 2;
+
     private static final String SUBJECTS = "subjects.csv";
 
     /** AllSides articles outnumber the others, and nearly all are US politics. */
@@ -96,6 +101,12 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
                 add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), ALLSIDES_WEIGHT);
             }
         });
+        if (Files.exists(labels.resolve(BRIEFS))) {
+            read(
+                    labels.resolve(BRIEFS),
+                    hashes,
+                    json -> add(articles, json, json.path("topic").asText(""), BRIEF_WEIGHT));
+        }
         if (!unused.isEmpty()) {
             String id = unused.keySet().iterator().next();
             throw new InputException(

@@ -28,7 +28,7 @@ import org.parasift.train.fit.TwoClassRegression;
  */
 public final class TopicTraining {
     /** The probability of geopolitics below which an article is dropped. */
-    private static final double THRESHOLD = 0.2;
+    private static final double THRESHOLD = 0.25;
 
     /** The probability of geopolitics below which an article is marked for review. */
     private static final double REVIEW = 0.6;

@@ -58,6 +58,15 @@ class TopicDataTest {
     }
 
     @Test
+    void addsTheModelWrittenBriefs() throws IOException {
+        Files.createDirectory(folder.resolve("synthetic"));
+        write("synthetic/briefs.jsonl", "{\"id\":\"brief-1\",\"topic\":\"other\",\"text\":\"A cake.\"}\n");
+        TopicData data = TopicData.training(folder, folder);
+        assertThat(data.articles()).extracting(TopicArticle::id).contains("brief-1");
+        assertThat(data.hashes()).containsKey("briefs.jsonl");
+    }
+
+    @Test
     void aLabelCannotMakeAnUnlicensedArticleTrainable() throws IOException {
         write(TopicData.LABELS, "article,subject\nunlicensed,other\n");
         assertThatThrownBy(() -> TopicData.training(folder, folder))
