@@ -27,6 +27,8 @@ final class AuxiliaryScores {
     /** The scores for rare classes use one story paragraph in this many. */
     private static final int STORY_SAMPLE = 3;
 
+    private static final float WRITTEN_WEIGHT = 4;
+
     private final List<Example> rows = new ArrayList<>();
     private final List<Float> weights = new ArrayList<>();
     private final FeatureExtractor words;
@@ -41,7 +43,7 @@ final class AuxiliaryScores {
     static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, long seed) {
         Set<String> seen = new HashSet<>();
         List<Example> all = Stream.concat(data.labelled().stream(), data.pages().stream())
-                .filter(row -> row.sure() == Sure.YES && seen.add(row.text()))
+                .filter(row -> row.sure() == Sure.YES && !WrittenTexts.isWritten(row) && seen.add(row.text()))
                 .toList();
         List<Example> story = sample(all, row -> !NewsData.isSpam(row), STORY_SAMPLE);
         List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
@@ -50,25 +52,39 @@ final class AuxiliaryScores {
             pageSpam = sample(all, NewsData::isSpam, 1);
         }
         AuxiliaryScores scores = new AuxiliaryScores(words, seed);
+        List<Example> notices =
+                scores.written(data, WrittenTexts.APPEALS, WrittenTexts.ABOUT, WrittenTexts.BIOGRAPHIES);
+        List<Example> lookalikes =
+                scores.written(data, WrittenTexts.LOOKALIKES, WrittenTexts.VOICES, WrittenTexts.ENDINGS);
         return List.of(
                 scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsData.isWebPage(row), 1), false, 1)
                         .add(sample(story, row -> !NewsData.isWebPage(row), 2), false, 1)
                         .add(pageSpam, true, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
+                        .add(notices, true, 1)
+                        .add(scores.written(data, WrittenTexts.PROMPTS), true, 1)
+                        .add(lookalikes, false, 1)
                         .fit(NAMES.get(0)),
                 scores.add(story, false, 1)
                         .add(sample(prose, row -> row.kind().equals(WebPages.COMMENT), 1), true, 3)
                         .add(scores.drawn("comments", 400), true, 1)
+                        .add(scores.written(data, WrittenTexts.COMMENTS), true, WRITTEN_WEIGHT)
+                        .add(lookalikes, false, WRITTEN_WEIGHT)
                         .fit(NAMES.get(1)),
                 scores.add(story, false, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 2)
                         .add(scores.drawn("notices", 1200), true, 1)
+                        .add(notices, true, WRITTEN_WEIGHT)
+                        .add(lookalikes, false, WRITTEN_WEIGHT)
                         .fit(NAMES.get(2)),
                 scores.add(story, false, 1)
                         .add(sample(all, NewsData::isSpam, STORY_SAMPLE), false, 0.3f)
                         .add(scores.drawn("news-of-errors", 600), false, 2)
                         .add(scores.drawn("error-titles", 1000), true, 1)
                         .add(scores.drawn("error-lines", 4000), true, 1)
+                        .add(scores.written(data, WrittenTexts.ERRORS), true, WRITTEN_WEIGHT)
+                        .add(notices, false, 1)
+                        .add(lookalikes, false, 1)
                         .fit(NAMES.get(3)));
     }
 
@@ -84,6 +100,17 @@ final class AuxiliaryScores {
         SplittableRandom random = new SplittableRandom(seed);
         return IntStream.range(0, count)
                 .mapToObj(i -> alone(Phrases.draw(list, random), true))
+                .toList();
+    }
+
+    /** Returns written paragraphs and their sentences, because a classifier scores both. */
+    private List<Example> written(NewsData data, WrittenTexts... kinds) {
+        SplittableRandom random = new SplittableRandom(seed);
+        return WrittenTexts.in(data, kinds).stream()
+                .map(text -> Phrases.fill(text, random))
+                .flatMap(text -> Stream.concat(Stream.of(text), Sentences.of(text).stream()))
+                .distinct()
+                .map(text -> alone(text, true))
                 .toList();
     }
 

@@ -184,7 +184,7 @@ public final class BuiltInTraining {
         manifest.put(
                 "scores.f1." + NewsData.SPAM,
                 NewsManifest.figure(scores.label(NewsData.SPAM).f1()));
-        manifest.put("scores.heldOut", "site, " + FOLDS + " folds, any subject, articles as they come");
+        manifest.put("scores.heldOut", "site, " + FOLDS + " folds, any topic, randomly selected articles");
         manifest.put("scores.kept", NewsManifest.figure(scores.kept()));
         manifest.put("trainer", settings.trees().toString());
         return manifest;

@@ -31,12 +31,11 @@ public final class ContextTraining {
 
     private static final int LAYOUTS = 500;
     private static final int SPLICES = 1000;
-    private static final int DAMAGED = 1600;
+    private static final int DAMAGED = 2600;
 
     private static final double WEIGHT_OF_SPLICES = 0.08;
-    private static final double WEIGHT_OF_LAYOUTS = 0.25;
+    private static final double WEIGHT_OF_LAYOUTS = 0.35;
     private static final double WEIGHT_OF_PAGES = 0.15;
-    private static final double WEIGHT_OF_DAMAGED = 0.15;
     private static final double WEIGHT_OF_WEB = 0.15;
 
     /** Kinds of spam that is spam in any article. */
@@ -79,8 +78,9 @@ public final class ContextTraining {
         tables = IntStream.range(0, folds.folds())
                 .parallel()
                 .mapToObj(fold -> {
-                    Map<Boolean, List<Example>> isWeb =
-                            folds.pages(fold).stream().collect(Collectors.partitioningBy(NewsData::isWebPage));
+                    Map<Boolean, List<Example>> isWeb = folds.pages(fold).stream()
+                            .filter(row -> !WrittenTexts.isWritten(row))
+                            .collect(Collectors.partitioningBy(NewsData::isWebPage));
                     ContextTable table = new ContextTable(first.models().get(fold));
                     table.add(folds.labelled(fold), sites::of);
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);
@@ -182,7 +182,7 @@ public final class ContextTraining {
         table.add(SyntheticLayouts.make(pool, siteLines, LAYOUTS, own), row -> WEIGHT_OF_LAYOUTS);
         table.add(
                 SyntheticDamage.make(all.with(held.labelled(), held.pages(), all.raw(), titles), DAMAGED, own),
-                row -> row.kind().equals(SyntheticDamage.FOCUS) ? 1 : WEIGHT_OF_DAMAGED);
+                SyntheticDamage::weight);
         NewsData withTitles =
                 all.with(held.labelled(), held.pages(), all.raw(), titles).withoutWebPages();
         table.addPages(SyntheticPages.make(withTitles, PAGES, own), WEIGHT_OF_PAGES);

@@ -118,6 +118,9 @@ public final class NewsDataReader {
                         .toList());
             }
         }
+        if (labelFiles.topicFolder().isPresent()) {
+            pagesRead.addAll(WrittenTexts.read(labelFiles.topicFolder().get(), hashes));
+        }
         List<Example> headlines = csv(folder.resolve("headlines.csv"), CsvColumns.USUAL.withLabel("kind"));
         Set<String> clickbait = headlines.stream()
                 .filter(row -> row.label().equals("clickbait"))
