@@ -23,7 +23,10 @@ class StoryTextTest {
             strings = {
                 "Diplomats from Brazil will visit the border next week. Sign up for our free daily newsletter here.",
                 "Diplomats from Brazil will visit the border next week. © 2030 Andes Daily. All rights reserved.",
+                "Listen to this article 3 min Diplomats from Brazil will visit the border next week.",
+                "Traders in both towns have demanded compensation for lost business Subscribe to our newsletter",
                 "Peru has not set a date.",
+                "A similar plan failed last winter.",
                 "14:20 GMT: The first lorries have crossed the bridge into Peru.",
                 "| Crossing | Lorries |\n|---|---|\n| Huaquillas | 410 |\n| Macará | 85 |",
                 "The bridge will stay open, according to\na statement\nfrom the\nPeruvian army\n."
@@ -36,6 +39,8 @@ class StoryTextTest {
     @ValueSource(
             strings = {
                 "Our reporting on Latin America is funded by readers. Please give what you can so that we can keep going.",
+                "Rosa Quispe is our Andes correspondent. She lives in Lima and has written two books about the region.",
+                "Andes Daily is an independent newsroom founded in 2009. We cover politics and trade across the region.",
                 "2 Comments\ncondor55 says:\nI crossed that bridge last year and the guards just wanted my money.\nReply\n"
                         + "Jo says:\nWhy should we believe Quito this time? What a farce!\nReply"
             })
@@ -43,14 +48,16 @@ class StoryTextTest {
         assertThat(cleaner.clean(STORY + end + "\n").text()).isEqualTo(STORY);
     }
 
-    /** The model drops only about half of such biographies, so this requires the label rather than the removal. */
     @Test
-    void labelsAnAuthorBiographyAsSpam() {
-        String biography =
-                "Rosa Quispe is our Andes correspondent. She lives in Lima and has written two books about the region.";
-        Verdict verdict = cleaner.clean(STORY + biography).verdicts().get(5);
-        assertThat(verdict.label()).isEqualTo("spam");
-        assertThat(verdict.decision()).isNotEqualTo(Decision.KEEP);
+    void aLinkToTheCommentsDoesNotTurnTheStoryIntoComments() {
+        String text = STORY.replaceFirst("\n", "\n14 comments\nShare\n");
+        assertThat(cleaner.clean(text).text()).contains(STORY.lines().toList());
+    }
+
+    @Test
+    void dropsTheFieldsOfAPressDatabase() {
+        String text = STORY.replaceFirst("\n", "\nSECTION: WORLD; Pg. 12\nLENGTH: 410 words\n");
+        assertThat(cleaner.clean(text).text()).isEqualTo(STORY);
     }
 
     @Test
