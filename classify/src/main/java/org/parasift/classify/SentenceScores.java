@@ -22,8 +22,11 @@ final class SentenceScores {
     /** The score of an unmistakable prompt such as "Subscribe now." */
     private static final float BLATANT = 4;
 
+    /** A sentence whose three scores add up to less than this is story text whatever surrounds it. */
+    private static final float CLEAR_STORY = -4;
+
     private static final int LAST_CUT = 300;
-    private static final int SHORTEST_UNSEPARATED = 40;
+    private static final int SHORTEST_UNSEPARATED = 25;
     private static final int MOST_CUTS = 12;
 
     /** A capital letter after one of these words continues a sentence. */
@@ -97,7 +100,8 @@ final class SentenceScores {
         }
         // Biographies and appeals also have story-like sentences, but they open with one about the author or outlet.
         boolean mixed = isStory(into[at + 1] + into[at + 2], into[at + 3], worst >= BLATANT && best == start)
-                && !opensAsNotice
+                && (!opensAsNotice
+                        || (into[at + 5] >= BLATANT && into[at + 1] + into[at + 2] + into[at + 3] < CLEAR_STORY))
                 && (worst > 1 || start > 0)
                 && (best == start || text.charAt(best + (int) into[at + 4] - 1) != '?');
         return mixed ? text.substring(best, best + (int) into[at + 4]) : "";
@@ -110,7 +114,9 @@ final class SentenceScores {
      */
     String unseparated(FeatureExtractor extractor, String text) {
         String best = "";
-        if (text.length() < SHORTEST_UNSEPARATED || !FINITE_VERB.matcher(text).find()) {
+        if (text.length() < SHORTEST_UNSEPARATED
+                || !(SentenceEnds.isTerminated(text, text.length())
+                        || FINITE_VERB.matcher(text).find())) {
             return best;
         }
         int firstEnd = SentenceEnds.next(text, 0);
@@ -121,9 +127,10 @@ final class SentenceScores {
                 String before = text.substring(0, cut).strip();
                 String after = text.substring(cut, SentenceEnds.next(text, cut));
                 boolean isFirst = firstEnd > cut;
-                float forward = contrast(extractor, after, before);
-                float backward =
-                        isFirst && !LABELLED.matcher(before).find() ? contrast(extractor, before + ".", after) : 0;
+                float forward = contrast(extractor, after, true, before);
+                float backward = isFirst && !LABELLED.matcher(before).find()
+                        ? contrast(extractor, before + ".", false, after)
+                        : 0;
                 if (Math.max(forward, backward) > widest) {
                     widest = Math.max(forward, backward);
                     best = forward >= backward ? after : before + ".";
@@ -133,17 +140,22 @@ final class SentenceScores {
         return best;
     }
 
-    /** Returns how much more the attached text resembles boilerplate than the candidate does; 0 unless both are clear. */
-    private float contrast(FeatureExtractor extractor, String candidate, String attached) {
+    /**
+     * Returns how much more the attached text resembles boilerplate than the candidate does; 0 unless both are clear.
+     *
+     * @param complete false if the candidate's period was added
+     */
+    private float contrast(FeatureExtractor extractor, String candidate, boolean complete, String attached) {
         if (candidate.length() < SHORTEST_UNSEPARATED
                 || !SentenceEnds.isTerminated(candidate, candidate.length())
-                || candidate.endsWith("?")
-                || !FINITE_VERB.matcher(candidate).find()) {
+                || candidate.endsWith("?")) {
             return 0;
         }
         score(extractor, candidate);
         float story = spam + page;
-        if (!isStory(story, notice, true)) {
+        // Without a known verb, the candidate may be the end of a prompt or a headline.
+        boolean isSentence = FINITE_VERB.matcher(candidate).find() || (complete && story + notice < CLEAR_STORY);
+        if (!isSentence || !isStory(story, notice, true)) {
             return 0;
         }
         score(extractor, attached);
@@ -152,8 +164,7 @@ final class SentenceScores {
 
     /** Returns whether a sentence may be story text; {@code lenient} if it stands next to unmistakable boilerplate. */
     private static boolean isStory(float spamAndPage, float notice, boolean lenient) {
-        float margin = lenient ? 1 : 0;
-        return spamAndPage < margin && notice < margin - 1;
+        return lenient ? notice < 0 && spamAndPage + notice < 1 : notice < -1 && spamAndPage < 0;
     }
 
     private static boolean mayStartSentence(String text, int at) {

@@ -25,6 +25,8 @@ class StoryTextTest {
                 "Diplomats from Brazil will visit the border next week. © 2030 Andes Daily. All rights reserved.",
                 "Listen to this article 3 min Diplomats from Brazil will visit the border next week.",
                 "Traders in both towns have demanded compensation for lost business Subscribe to our newsletter",
+                "Follow us on Twitter @AndesDaily Ecuador denies the charge and wants an apology.",
+                "Sign up for our Andes newsletter to get the latest stories in your inbox every morning. Chile welcomed the talks.",
                 "Peru has not set a date.",
                 "A similar plan failed last winter.",
                 "14:20 GMT: The first lorries have crossed the bridge into Peru.",
