@@ -280,8 +280,8 @@ final class LinearWeights implements Scorer {
         }
         for (int i = 1; i < keys.length; i++) {
             if (Long.compareUnsigned(keys[i - 1], keys[i]) >= 0) {
-                throw new IllegalArgumentException("key " + Long.toHexString(keys[i]) + " of row " + i
-                        + " does not come after that of the row before");
+                throw new IllegalArgumentException(
+                        "key " + Long.toHexString(keys[i]) + " of row " + i + " is not in ascending order");
             }
         }
     }

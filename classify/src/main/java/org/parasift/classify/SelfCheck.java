@@ -32,9 +32,8 @@ record SelfCheck(String text, List<Double> probabilities) {
         double[] now = probabilities(text, predictor);
         for (int label = 0; label < now.length; label++) {
             if (!(Math.abs(now[label] - probabilities.get(label)) <= TOLERANCE)) {
-                throw new ModelFormatException("this program gives the golden text '" + text + "' the probability "
-                        + now[label] + " for " + labels.get(label) + ", the model was made with "
-                        + probabilities.get(label));
+                throw new ModelFormatException("self-check failed on the golden text '" + text + "': probability "
+                        + now[label] + " for " + labels.get(label) + " (expected " + probabilities.get(label) + ")");
             }
         }
     }

@@ -26,8 +26,9 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
                 && (trees.outputs() < 2
                         || second.get().outputs() > ContextScorer.MOST_OUTPUTS
                         || !ContextScorer.accepts(trees.columns(), second.get().columns()))) {
-            throw new IllegalArgumentException("trees of " + second.get().outputs() + " scores over "
-                    + second.get().columns().size() + " columns do not go with first ones of " + trees.outputs()
+            throw new IllegalArgumentException("second-stage trees with "
+                    + second.get().outputs() + " scores over "
+                    + second.get().columns().size() + " columns do not match first-stage trees with " + trees.outputs()
                     + " scores over " + trees.columns().size());
         }
     }

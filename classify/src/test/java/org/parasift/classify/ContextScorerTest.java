@@ -105,7 +105,7 @@ class ContextScorerTest {
         Trees others = Trees.builder(List.of("shape:chars"), new double[] {0}).build();
         assertThatThrownBy(() -> Models.subject().withSecondTrees(others))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("1 columns do not go with");
+                .hasMessageContaining("1 columns do not match");
         assertThatThrownBy(() -> Models.trees().withSecondTrees(others)).isInstanceOf(IllegalArgumentException.class);
     }
 }

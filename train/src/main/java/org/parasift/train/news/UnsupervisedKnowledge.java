@@ -49,7 +49,7 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
                 articles, tokenizer, settings.words(), settings.dimensions(), settings.epochs(), seed);
         if (lexicon.dimensions() == 0) {
             throw new TooFewRowsException(
-                    "too few articles without labels whose prose shares words (sentences of 8 words or more)");
+                    "too few unlabelled articles with shared vocabulary (only sentences of 8 or more words count)");
         }
         Knowledge words = Knowledge.NONE.with(lexicon);
         return settings.memory()
