@@ -87,7 +87,16 @@ class BuiltInTest {
                 "html-extra.jsonl.xz",
                 "news-pool.jsonl.xz",
                 "topics.csv",
-                "subjects.csv");
+                "subjects.csv",
+                "about.txt",
+                "appeals.txt",
+                "biographies.txt",
+                "comments.txt",
+                "endings.txt",
+                "errors.txt",
+                "lookalikes.txt",
+                "prompts.txt",
+                "voices.txt");
         String hash = "data.sha256.";
         assertThat(ParagraphClassifier.builtIn().model().manifest().keySet().stream()
                         .filter(key -> key.startsWith(hash))
