@@ -133,6 +133,9 @@ final class ContextScorer {
     /** Replaces the first-stage scores with those of the second stage. */
     private void scoreAgain(FeatureExtractor extractor, Page page, int paragraph, Trees second, double[] into) {
         if (paragraph < from || paragraph >= end) {
+            if (layout != null) {
+                layout.setLegacy(second.columns().size() < width);
+            }
             from = paragraph;
             end = Math.min(paragraphs, from + BitSlicedTrees.ROWS);
             for (int p = from; p < end; p++) {

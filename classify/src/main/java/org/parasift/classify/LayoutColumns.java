@@ -65,6 +65,7 @@ final class LayoutColumns {
 
     private final int[] scoreColumns;
     private final SentenceScores sentences;
+    private final UnseparatedSentences unseparated;
     private final VoiceColumns voice = new VoiceColumns();
     private final Map<String, int[]> copies = new HashMap<>();
 
@@ -80,6 +81,7 @@ final class LayoutColumns {
     private int size;
     private int headline;
     private boolean errorPage;
+    private boolean legacy;
 
     /** What is known about one paragraph. */
     private static final class Line {
@@ -96,12 +98,17 @@ final class LayoutColumns {
         int[] copies = {};
         int afterCommentMarker;
         String storySentence = "";
+
+        /** Whether {@link #storySentence} is final, even if it is empty. */
         boolean searched;
     }
 
     LayoutColumns(List<String> columns) {
         scoreColumns = SCORES.stream().mapToInt(columns::indexOf).toArray();
-        sentences = new SentenceScores(scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE], columns.size());
+        SentenceScorer scorer =
+                new SentenceScorer(scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE], columns.size());
+        sentences = new SentenceScores(scorer);
+        unseparated = new UnseparatedSentences(scorer);
     }
 
     /** Returns whether a model with these first-stage columns has layout features. */
@@ -125,6 +132,11 @@ final class LayoutColumns {
                 lines[p] = new Line();
             }
         }
+    }
+
+    /** Selects the sentence handling of stored models that predate {@link VoiceColumns}. */
+    void setLegacy(boolean isLegacy) {
+        legacy = isLegacy;
     }
 
     /** Records the text scores in a paragraph's first-stage row. */
@@ -212,9 +224,16 @@ final class LayoutColumns {
         into[at++] = line.isCommentMarker ? 1 : 0;
         into[at++] = line.copies[0];
         into[at++] = line.copiesBefore;
-        line.storySentence = sentences.fill(extractor, line.text, textStart, line.first > CLEARLY_STORY, into, at);
-        line.searched = false;
-        at += SentenceScores.COLUMNS;
+        sentences.open(extractor, line.text, textStart, line.first > CLEARLY_STORY, into);
+        at = sentences.fill(into, at);
+        if (legacy) {
+            line.storySentence = sentences.legacyStorySentence();
+            line.searched = true;
+        } else {
+            // Corrections and link text paraphrase the story without being part of it.
+            line.searched = line.form == LineForm.NOTE || line.form == LineForm.LINKS;
+            line.storySentence = line.searched ? "" : sentences.storySentence();
+        }
         int links = 0;
         int numbers = 0;
         int markers = 0;
@@ -244,13 +263,13 @@ final class LayoutColumns {
 
     /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
     String storySentence(FeatureExtractor extractor, int p) {
-        if (p >= size || lines[p].form == LineForm.NOTE || lines[p].form == LineForm.LINKS) {
+        if (p >= size) {
             return "";
         }
         Line line = lines[p];
         if (line.storySentence.isEmpty() && !line.searched) {
             line.searched = true;
-            line.storySentence = sentences.unseparated(extractor, line.text);
+            line.storySentence = unseparated.find(extractor, line.text);
         }
         return line.storySentence;
     }

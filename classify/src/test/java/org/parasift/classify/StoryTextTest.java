@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,25 @@ class StoryTextTest {
     void aLinkToTheCommentsDoesNotTurnTheStoryIntoComments() {
         String text = STORY.replaceFirst("\n", "\n14 comments\nShare\n");
         assertThat(cleaner.clean(text).text()).contains(STORY.lines().toList());
+    }
+
+    @Test
+    void storedModelsWithoutVoiceColumnsKeepTheirPredictions() {
+        String joined = "Follow us on Twitter @AndesDaily Ecuador denies the charge and wants an apology.";
+        List<String> columns = ParagraphClassifier.builtIn().model().secondColumns();
+        List<String> older = columns.subList(0, columns.size() - VoiceColumns.NAMES.size());
+        assertThat(byWordsAlone(columns).clean(STORY + joined).text()).contains(joined);
+        assertThat(byWordsAlone(older).clean(STORY + joined).text()).doesNotContain(joined);
+    }
+
+    /** Replaces the second stage with one split on the spam text score. */
+    private static ArticleCleaner byWordsAlone(List<String> columns) {
+        Trees.Node split = new Trees.Node.Split(
+                columns.indexOf("text:spam"), -1.5f, true, new Trees.Node.Leaf(-5, 1), new Trees.Node.Leaf(5, 1));
+        Trees trees =
+                Trees.builder(columns, new double[] {0, -9}).tree(0, split).build();
+        Model model = ParagraphClassifier.builtIn().model().anySubject().withSecondTrees(trees);
+        return ArticleCleaner.of(ParagraphClassifier.of(model));
     }
 
     @Test
