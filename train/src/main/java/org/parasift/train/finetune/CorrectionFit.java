@@ -71,7 +71,9 @@ final class CorrectionFit {
      * was selected for a recall on its own data, which does not carry over, and costs up to 0.03 F1.
      */
     static DecisionPolicy policy(DecisionPolicy base, int newArticles) {
-        double drop = base.drop() - Math.sqrt(release(newArticles)) * Math.max(0, base.drop() - 0.5);
+        double exact = base.drop() - Math.sqrt(release(newArticles)) * Math.max(0, base.drop() - 0.5);
+        // Reports print thresholds in full. Rounding up keeps more text.
+        double drop = Math.min(base.drop(), Math.ceil(exact * 10_000) / 10_000);
         return new DecisionPolicy(base.dropLabel(), Math.min(base.review(), drop), drop);
     }
 
