@@ -58,7 +58,7 @@
       <groupId>org.tribuo</groupId>
       <artifactId>tribuo-classification-sgd</artifactId>
     </dependency>
-    <!-- For DependencyRingsTest, which looks at the classes of every module. -->
+    <!-- For ClassCyclesTest, which looks at the classes of every module. -->
     <dependency>
       <groupId>org.parasift</groupId>
       <artifactId>parasift-cli</artifactId>

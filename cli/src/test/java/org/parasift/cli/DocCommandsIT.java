@@ -113,7 +113,7 @@ class DocCommandsIT {
         }
     }
 
-    /** {@code label} waits for a person, for whom LabelVerbsTest answers. */
+    /** {@code label} waits for a person, for whom LabelCommandsTest answers. */
     private static void endWhenItWaits(Process process, Path err) throws Exception {
         String waits = "Ctrl-C";
         for (int i = 0; i < 1200 && process.isAlive() && !Files.readString(err).contains(waits); i++) {

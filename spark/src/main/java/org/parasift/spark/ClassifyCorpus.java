@@ -63,7 +63,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final ArticleOptions articles =
-            new ArticleOptions(Math.min(ArticleJudge.LARGEST, ReadOptions.DEFAULT.largestRecord()));
+            new ArticleOptions(Math.min(RowClassifier.LARGEST, ReadOptions.DEFAULT.largestRecord()));
 
     @Mixin
     private final ModelOption model = new ModelOption();

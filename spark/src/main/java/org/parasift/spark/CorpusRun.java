@@ -197,9 +197,9 @@ final class CorpusRun {
         Stream.of(members.fieldNames())
                 .map(name -> functions.col("members").getField(name))
                 .forEach(columns::add);
-        Stream.of(ArticleJudge.COLUMNS.fieldNames()).map(functions::col).forEach(columns::add);
+        Stream.of(RowClassifier.COLUMNS.fieldNames()).map(functions::col).forEach(columns::add);
         return records.select(columns.toArray(Column[]::new))
-                .toDF(ArticleJudge.besides(members).fieldNames());
+                .toDF(RowClassifier.besides(members).fieldNames());
     }
 
     /** Infers the columns of JSON objects and tables. Reads all objects, and one row of each table. */
@@ -212,7 +212,7 @@ final class CorpusRun {
         });
         StructType others = new StructType();
         for (var column : ExactNumbers.preserve(found, members).fields()) {
-            others = ArticleJudge.replaces(options, column.name()) ? others : others.add(column);
+            others = RowClassifier.replaces(options, column.name()) ? others : others.add(column);
         }
         return others;
     }

@@ -24,10 +24,10 @@ final class JsonLines {
 
     private JsonLines() {}
 
-    /** Returns one string column. The rows have the layout of {@link ArticleJudge#besides}. */
+    /** Returns one string column. The rows have the layout of {@link RowClassifier#besides}. */
     static Dataset<Row> of(Dataset<Row> rows) {
         List<String> names = List.of(rows.columns());
-        int results = names.size() - ArticleJudge.COLUMNS.length();
+        int results = names.size() - RowClassifier.COLUMNS.length();
         Column parts = functions.array(
                 object(names.subList(0, 2), Map.of()),
                 object(names.subList(2, results), EXACT),

@@ -11,13 +11,13 @@ import org.parasift.io.document.Document;
 abstract class JudgedRows<T> implements Iterator<Row> {
     final TaskReport report = new TaskReport();
     private final Iterator<T> records;
-    private final ArticleJudge judge;
+    private final RowClassifier judge;
     private final CollectionAccumulator<TaskReport> reports;
     private boolean told;
 
     JudgedRows(Iterator<T> records, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         this.records = records;
-        this.judge = new ArticleJudge(model.value().classifier());
+        this.judge = new RowClassifier(model.value().classifier());
         this.reports = reports;
     }
 
@@ -57,7 +57,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         report.add();
         Document document = document(record);
         Object[] others = others(record, document);
-        Object[] values = new Object[2 + others.length + ArticleJudge.COLUMNS.length()];
+        Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] verdicts;
         String wrong = wrong(document);
         if (document instanceof Document.Text text && wrong.isEmpty()) {
@@ -65,7 +65,7 @@ abstract class JudgedRows<T> implements Iterator<Row> {
             verdicts = judge.judge(text, () -> site(record, text), () -> title(record, text));
         } else {
             report.fail(wrong);
-            verdicts = ArticleJudge.failed(wrong);
+            verdicts = RowClassifier.failed(wrong);
         }
         values[0] = document.id();
         System.arraycopy(others, 0, values, 2, others.length);

@@ -143,7 +143,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     @Override
     public StructType transformSchema(StructType schema) {
         schema.fieldIndex(getOrDefault(inputCol));
-        return schema.add(getOrDefault(outputCol), ArticleJudge.COLUMNS);
+        return schema.add(getOrDefault(outputCol), RowClassifier.COLUMNS);
     }
 
     @Override

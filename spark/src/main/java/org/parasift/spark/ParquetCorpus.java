@@ -210,7 +210,7 @@ final class ParquetCorpus {
             StructType result,
             Broadcast<SharedModel> model,
             CollectionAccumulator<TaskReport> reports) {
-        int others = result.length() - 2 - ArticleJudge.COLUMNS.length();
+        int others = result.length() - 2 - RowClassifier.COLUMNS.length();
         List<Row> rows = new ArrayList<>();
         new JudgedRows<Document>(files.iterator(), model, reports) {
             @Override

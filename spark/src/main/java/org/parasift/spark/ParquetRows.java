@@ -70,11 +70,11 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         this.text = found.getOrDefault(Field.TEXT, ABSENT);
         this.id = found.getOrDefault(Field.ID, ABSENT);
         this.others = IntStream.range(0, names.length)
-                .filter(i -> !ArticleJudge.replaces(options, names[i]))
+                .filter(i -> !RowClassifier.replaces(options, names[i]))
                 .toArray();
         StructField[] kept =
                 IntStream.of(others).mapToObj(i -> columns.fields()[i]).toArray(StructField[]::new);
-        this.result = ArticleJudge.besides(new StructType(kept));
+        this.result = RowClassifier.besides(new StructType(kept));
     }
 
     private RecordOptions recordOptions() {

@@ -39,7 +39,7 @@ final class RecordRows implements FlatMapFunction<Slice, Row> {
                 .add("id", DataTypes.StringType)
                 .add("text", DataTypes.StringType)
                 .add("members", DataTypes.StringType);
-        for (var column : ArticleJudge.COLUMNS.fields()) {
+        for (var column : RowClassifier.COLUMNS.fields()) {
             columns = columns.add(column);
         }
         return columns;

@@ -41,25 +41,25 @@ public final class SqlFunctions {
                 text -> text == null ? null : judge(shared).paragraphs(checked(text));
         UDF1<String, String> clean = text -> text == null ? null : judge(shared).cleaned(checked(text));
         spark.udf().register("parasift_judge", judging(shared));
-        spark.udf().register("parasift_classify", classify, ArticleJudge.PARAGRAPHS);
+        spark.udf().register("parasift_classify", classify, RowClassifier.PARAGRAPHS);
         spark.udf().register("parasift_clean", clean, DataTypes.StringType);
     }
 
-    /** Returns a function from a text to the columns of {@link ArticleJudge}. */
+    /** Returns a function from a text to the columns of {@link RowClassifier}. */
     static UserDefinedFunction judging(Broadcast<SharedModel> shared) {
         UDF1<String, Row> judge = text -> RowFactory.create(judge(shared).judge(text));
         // Otherwise Spark may classify once for each selected field.
-        return functions.udf(judge, ArticleJudge.COLUMNS).asNondeterministic();
+        return functions.udf(judge, RowClassifier.COLUMNS).asNondeterministic();
     }
 
-    private static ArticleJudge judge(Broadcast<SharedModel> shared) {
-        return new ArticleJudge(shared.value().classifier());
+    private static RowClassifier judge(Broadcast<SharedModel> shared) {
+        return new RowClassifier(shared.value().classifier());
     }
 
     private static String checked(String text) {
-        if (text.length() > ArticleJudge.LARGEST) {
+        if (text.length() > RowClassifier.LARGEST) {
             throw new IllegalArgumentException(
-                    ArticleJudge.tooLong(text) + "; parasift_judge(text) gives such a text a status");
+                    RowClassifier.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
         return text;
     }

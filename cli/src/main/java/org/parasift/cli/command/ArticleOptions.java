@@ -21,7 +21,7 @@ public class ArticleOptions extends ReadingOptions {
     private boolean wholeRecords;
 
     /** Uses the default values. */
-    ArticleOptions() {}
+    protected ArticleOptions() {}
 
     /** Uses the default values with another record size limit, in bytes. */
     public ArticleOptions(long largestRecord) {

@@ -78,7 +78,7 @@ public final class HelpLayout {
     }
 
     /** Returns a command's visible options by heading, in display order. */
-    static Map<String, List<OptionSpec>> groups(CommandSpec command) {
+    public static Map<String, List<OptionSpec>> groups(CommandSpec command) {
         List<OptionSpec> common = new ArrayList<>(command.options());
         common.removeIf(OptionSpec::hidden);
         Map<String, List<OptionSpec>> groups = new LinkedHashMap<>();

@@ -44,19 +44,19 @@ public final class ModelOption {
     public ModelOption() {}
 
     /** Selects a model file, or the built-in model if it is null. */
-    ModelOption(@Nullable Path model) {
+    public ModelOption(@Nullable Path model) {
         this.model = model;
     }
 
-    boolean isBuiltIn() {
+    public boolean isBuiltIn() {
         return model == null || model.equals(BUILT_IN);
     }
 
     /** Returns the model's name for messages. */
-    String shown() {
+    public String shown() {
         return isBuiltIn()
                 ? BUILT_IN.toString()
-                : OutputOptions.isDash(model) ? "standard input" : String.valueOf(model);
+                : OptionValues.isDash(model) ? "standard input" : String.valueOf(model);
     }
 
     /** Reads the model and applies the topic options. */
@@ -84,7 +84,7 @@ public final class ModelOption {
     }
 
     /** Reads a model that can be adapted to a site. */
-    Model readNews(Console console) throws IOException {
+    public Model readNews(Console console) throws IOException {
         Model read = read(console);
         if (!Adaptation.isPossible(read)) {
             throw new NoModelException(shown()
@@ -101,7 +101,7 @@ public final class ModelOption {
             return ParagraphClassifier.builtIn().model();
         }
         try {
-            return OutputOptions.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
+            return OptionValues.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
         } catch (NoSuchFileException | FileNotFoundException e) {
             NoModelException none = new NoModelException(model + ": no such model ("
                     + Suggestion.question(Suggestion.of(model)) + "run 'parasift train', or select a model with -m)");
@@ -115,8 +115,8 @@ public final class ModelOption {
     }
 
     /** Writes a model to a file or, as -, to standard output. */
-    static void write(Console console, Model model, Path file) throws IOException {
-        if (OutputOptions.isDash(file)) {
+    public static void write(Console console, Model model, Path file) throws IOException {
+        if (OptionValues.isDash(file)) {
             console.out().write(bytes(model));
             console.out().flush();
         } else {
@@ -125,7 +125,7 @@ public final class ModelOption {
     }
 
     /** Returns the bytes of a model's file. */
-    static byte[] bytes(Model model) throws IOException {
+    public static byte[] bytes(Model model) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ModelFile.write(model, bytes);
         return bytes.toByteArray();

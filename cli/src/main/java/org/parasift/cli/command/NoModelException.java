@@ -4,7 +4,7 @@ package org.parasift.cli.command;
 public final class NoModelException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    NoModelException(String message) {
+    public NoModelException(String message) {
         super(message);
     }
 }

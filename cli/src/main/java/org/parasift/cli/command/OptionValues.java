@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.parasift.train.eval.Tuning;
 import org.parasift.train.io.Charsets;
 import picocli.CommandLine.ITypeConverter;
@@ -16,7 +17,7 @@ public final class OptionValues {
     private OptionValues() {}
 
     /** A non-negative count. */
-    static final class Count implements ITypeConverter<Integer> {
+    public static final class Count implements ITypeConverter<Integer> {
         @Override
         public Integer convert(String value) {
             long count = value.matches("\\+?[0-9]{1,18}") ? Long.parseLong(value) : -1;
@@ -44,7 +45,7 @@ public final class OptionValues {
     }
 
     /** A fraction strictly between 0 and 1. */
-    static final class Share implements ITypeConverter<Double> {
+    public static final class Share implements ITypeConverter<Double> {
         @Override
         public Double convert(String value) {
             double share = number(value);
@@ -57,7 +58,7 @@ public final class OptionValues {
     }
 
     /** A probability. */
-    static final class Probability implements ITypeConverter<Double> {
+    public static final class Probability implements ITypeConverter<Double> {
         @Override
         public Double convert(String value) {
             double probability = number(value);
@@ -69,7 +70,7 @@ public final class OptionValues {
     }
 
     /** A charset name that browsers know, converted to Java's name. */
-    static final class CharacterSet implements ITypeConverter<String> {
+    public static final class CharacterSet implements ITypeConverter<String> {
         @Override
         public String convert(String value) {
             return Charsets.ofLabel(value)
@@ -80,7 +81,7 @@ public final class OptionValues {
     }
 
     /** Costs of false positives and false negatives: {@code fp=20,fn=1}. */
-    static final class Cost implements ITypeConverter<Tuning.LeastCost> {
+    public static final class Cost implements ITypeConverter<Tuning.LeastCost> {
         private static final Pattern FORM = Pattern.compile("fp=([^,]+),fn=([^,]+)");
 
         @Override
@@ -111,32 +112,32 @@ public final class OptionValues {
         }
     }
 
-    static final class ModelPath extends OutputPath {
+    public static final class ModelPath extends OutputPath {
         ModelPath() {
             super("parasift.psm");
         }
     }
 
-    static final class LabelsPath extends OutputPath {
+    public static final class LabelsPath extends OutputPath {
         LabelsPath() {
             super("labels.csv");
         }
     }
 
-    static final class ReportPath extends OutputPath {
+    public static final class ReportPath extends OutputPath {
         ReportPath() {
             super("report.html");
         }
     }
 
-    static final class FiguresPath extends OutputPath {
+    public static final class FiguresPath extends OutputPath {
         FiguresPath() {
             super("scores.json");
         }
     }
 
     /** Returns whether an output name ends with a slash, which denotes a folder. */
-    static boolean isFolder(String output) {
+    public static boolean isFolder(String output) {
         return output.endsWith("/") || output.endsWith(File.separator);
     }
 
@@ -146,5 +147,10 @@ public final class OptionValues {
         } catch (NumberFormatException e) {
             return Double.NaN;
         }
+    }
+
+    /** Returns whether a path denotes standard input or output. */
+    public static boolean isDash(@Nullable Path path) {
+        return path != null && path.toString().equals("-");
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
  * Options for the input format and column names, shared by all commands that read labelled or unlabelled text. They can be sent to
  * Spark executors.
  */
-class ReadingOptions implements Serializable {
+public class ReadingOptions implements Serializable {
     private static final long serialVersionUID = 1;
 
     @Option(
@@ -27,13 +27,13 @@ class ReadingOptions implements Serializable {
             names = {"--text-column", "--text-field"},
             paramLabel = "NAME",
             description = "Column or field containing the text (default: text).")
-    String text = "text";
+    public String text = "text";
 
     @Option(
             names = {"--label-column", "--label-field"},
             paramLabel = "NAME",
             description = "Column or field containing the label of labelled data (default: label).")
-    String label = "label";
+    public String label = "label";
 
     @Option(
             names = {"--article-column", "--article-field"},
@@ -73,31 +73,31 @@ class ReadingOptions implements Serializable {
             converter = OptionValues.Size.class,
             description = "Maximum decompressed size of a record (default: 256m, or 1/32 of the heap if that is"
                     + " smaller).")
-    long largestRecord = ReadOptions.DEFAULT.largestRecord();
+    public long largestRecord = ReadOptions.DEFAULT.largestRecord();
 
-    Optional<Format> from() {
+    public Optional<Format> from() {
         return Optional.ofNullable(from);
     }
 
-    String article() {
+    public String article() {
         return article == null ? "article" : article;
     }
 
-    String paragraph() {
+    public String paragraph() {
         return paragraph == null ? "paragraph" : paragraph;
     }
 
     /** Returns whether the user named a column that groups paragraphs into articles. */
-    boolean joined() {
+    public boolean joined() {
         return article != null || paragraph != null;
     }
 
-    Optional<Charset> encoding() {
+    public Optional<Charset> encoding() {
         return Optional.ofNullable(encoding).map(Charset::forName);
     }
 
     /** Returns whether failed records are counted without causing an error. */
-    boolean lenient() {
+    public boolean lenient() {
         return lenient;
     }
 

@@ -5,6 +5,23 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.cleaning.ClassifyCommand;
+import org.parasift.cli.command.cleaning.CleanCommand;
+import org.parasift.cli.command.cleaning.ExplainCommand;
+import org.parasift.cli.command.cleaning.RestoreCommand;
+import org.parasift.cli.command.evaluation.CompareCommand;
+import org.parasift.cli.command.evaluation.EvaluateCommand;
+import org.parasift.cli.command.evaluation.InspectCommand;
+import org.parasift.cli.command.evaluation.TuneCommand;
+import org.parasift.cli.command.external.SeparateProgram;
+import org.parasift.cli.command.help.CompletionCommand;
+import org.parasift.cli.command.help.HelpCommand;
+import org.parasift.cli.command.help.ManCommand;
+import org.parasift.cli.command.labelling.AdaptCommand;
+import org.parasift.cli.command.labelling.AgreeCommand;
+import org.parasift.cli.command.labelling.LabelCommand;
+import org.parasift.cli.command.training.TrainCommand;
+import org.parasift.cli.command.training.TrainMarkupCommand;
 import org.parasift.cli.output.Console;
 
 /** Lists and creates the commands. */

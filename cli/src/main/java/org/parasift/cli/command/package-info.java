@@ -1,7 +1,6 @@
 /**
- * The commands and their shared options. {@link org.parasift.cli.command.Verbs} lists them; each is a class {@code NameCommand}
- * unless it is a separate program. Commands that write one record per input record use {@link org.parasift.cli.command.DocumentRun}.
- * All return an {@link org.parasift.cli.command.ExitCode}.
+ * The commands. {@link org.parasift.cli.command.Verbs} lists and creates them; each is a class {@code NameCommand} in the subpackage
+ * for its job and returns an {@link org.parasift.cli.command.ExitCode}. This package holds the options that the Spark job shares.
  */
 @NullMarked
 package org.parasift.cli.command;

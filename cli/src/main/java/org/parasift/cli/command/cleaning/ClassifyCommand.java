@@ -1,0 +1,112 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.MarkupOptions;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.OutputOptions;
+import org.parasift.cli.output.ArticleOutcomes;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.PredictionRecords;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes a prediction for every paragraph. */
+@Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
+
+                CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
+
+                Examples:
+                  parasift classify article.txt
+                  cat article.txt | parasift classify -
+                  parasift classify article.txt --to text -m model/parasift.psm
+                  parasift classify texts.txt --from lines --to labels --threads 2 -o labels.txt
+                  parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --threads 4 --resume""")
+public final class ClassifyCommand extends BaseCommand {
+    @Mixin
+    private final InputOptions input = new InputOptions();
+
+    @Mixin
+    private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
+
+    @Option(
+            names = "--to",
+            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
+            description =
+                    "csv, jsonl, text, or labels: one label per line (default: jsonl if -o ends in .jsonl, otherwise csv).")
+    private PredictionFormat to = PredictionFormat.CSV;
+
+    @Mixin
+    private final PhraseOptions phrases = new PhraseOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Option(
+            names = "--csv-safe",
+            description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
+    private boolean csvSafe;
+
+    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+
+    private PhraseOptions.Phrases rules = new PhraseOptions.Phrases(List.of(), List.of());
+
+    @Override
+    protected int run() throws IOException {
+        check(!output.resume() || output.toFile(), "--resume needs -o FILE");
+        to = output.format(to, List.of(PredictionFormat.JSONL));
+        input.emptyRows = to == PredictionFormat.JSONL;
+        MarkupChoice pages = markup.read(model);
+        Model read = model.read(console);
+        input.readFor(read);
+        rules = phrases.rules();
+        ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
+        Supplier<String> command = () -> "classify " + to + (csvSafe ? " safe " : " ") + input.text() + " "
+                + ModelOption.fingerprint(read) + pages.text() + rules.text();
+        return output.run(console, List.of(), command, files -> write(classifier, files));
+    }
+
+    private int write(ParagraphClassifier classifier, @Nullable OutputFiles files) throws IOException {
+        RecordOutput out = files == null ? console.out() : files.out(0);
+        PredictionRecords records =
+                new PredictionRecords(to, !rules.isEmpty(), csvSafe, files == null && console.isColoured());
+        if (files == null || files.records() == 0) {
+            out.write(records.header());
+        }
+        if (to == PredictionFormat.LABELS && input.isLines() && rules.isEmpty()) {
+            return new LineRun(console, input, classifier).run(out, files);
+        }
+        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(classifier));
+        DocumentRun run = new DocumentRun(console, input, files, files == null);
+        int code = run.run(document -> record(cleaner, records, document), (document, record) -> out.write(record));
+        out.flush();
+        run.sum();
+        outcomes.tellLanguages(console);
+        return code;
+    }
+
+    private String record(ArticleCleaner cleaner, PredictionRecords records, Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return records.of((Document.Failed) document);
+        }
+        CleanedArticle result = text.clean(cleaner);
+        outcomes.count(result);
+        return records.of(text, result);
+    }
+}

@@ -1,0 +1,335 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.MarkupOptions;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.NoModelException;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.OutputOptions;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.output.ArticleOutcomes;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.CleanedRecords.Entry;
+import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.train.report.CleaningReport;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes articles without the paragraphs that the model drops. */
+@Command(
+        name = "clean",
+        header = "Removes boilerplate from articles.",
+        description =
+                "Writes each article without the paragraphs that the model drops. Paragraphs marked for review are"
+                        + " kept. Table and JSONL output keep every input column.",
+        footer = """
+                With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv or jsonl, byte \
+                for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text.
+
+                Examples:
+                  parasift clean article.txt
+                  parasift clean articles.csv -o clean.csv --report removed.html
+                  parasift clean articles/ --out-dir clean/
+                  parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
+                  parasift clean article.txt --removed removed.jsonl > clean.txt
+                  parasift restore clean.txt --removed removed.jsonl > article.txt""")
+public final class CleanCommand extends BaseCommand {
+    private static final Set<Format> FIXED_COLUMNS =
+            Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
+
+    @Mixin
+    private final InputOptions input = new InputOptions();
+
+    @Mixin
+    private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
+
+    @Option(
+            names = "--to",
+            paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
+            description = "text, csv, tsv or jsonl (default: from the suffix of -o, otherwise text).")
+    private OutputFormat to = OutputFormat.TEXT;
+
+    @Mixin
+    private final PhraseOptions phrases = new PhraseOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    @Option(
+            names = "--out-dir",
+            paramLabel = "FOLDER",
+            description =
+                    "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
+                            + " With --resume, existing files are skipped.")
+    private @Nullable Path folder;
+
+    @Option(
+            names = "--removed",
+            paramLabel = "FILE",
+            description =
+                    "Log the removed text as JSONL, with offsets, label, probability and reason. Required for 'restore'.")
+    private @Nullable Path removed;
+
+    @Option(
+            names = "--keep-at-least",
+            converter = OptionValues.Share.class,
+            paramLabel = "FRACTION",
+            description =
+                    "Leave an article unchanged if less than this fraction of its text would remain, such as 0.3.")
+    private @Nullable Double least;
+
+    @Mixin
+    private final ReportOption report = new ReportOption();
+
+    private record Cleaned(@Nullable CleanedArticle result, Supplier<Entry> entry) {}
+
+    private final CleaningReport summary = new CleaningReport();
+    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+
+    @Override
+    protected OverwriteGuard checkFiles() throws IOException {
+        if (folder == null) {
+            folder = output.takeFolder().orElse(null);
+        }
+        to = output.format(to, List.of(OutputFormat.JSONL, OutputFormat.CSV, OutputFormat.TSV));
+        input.emptyRows = to != OutputFormat.TEXT;
+        List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--report"));
+        if (folder == null && !output.toFile()) {
+            outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
+        }
+        String first = input.names().get(0);
+        boolean inPlace = input.names().size() == 1
+                && output.file()
+                        .filter(file -> Files.isRegularFile(file) && OverwriteGuard.same(file, Path.of(first)))
+                        .isPresent();
+        if (inPlace) {
+            Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
+            check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
+        }
+        return new OverwriteGuard(
+                spec,
+                Set.of("--output", "--removed", "--report", "--out-dir"),
+                outputs,
+                inPlace,
+                folder != null && Files.isDirectory(folder));
+    }
+
+    @Override
+    protected int run() throws IOException {
+        boolean elsewhere = folder != null || output.toFile();
+        check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
+        check(!output.resume() || elsewhere, "--resume requires -o FILE or --out-dir");
+        check(!OptionValues.isDash(removed) || elsewhere, "--removed - requires -o FILE or --out-dir");
+        check(!OptionValues.isDash(removed) || !output.resume(), "--resume cannot continue --removed -");
+        check(
+                !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
+                "--report - requires all other output to go to files");
+        MarkupChoice pages = markup.read(model);
+        Model read = model.read(console);
+        input.readFor(read);
+        PhraseOptions.Phrases rules = phrases.rules();
+        if (!read.labels().contains(read.policy().dropLabel()) && rules.drop().isEmpty()) {
+            throw new NoModelException(
+                    model.shown() + ": the model has no label " + read.policy().dropLabel()
+                            + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
+                            + "); use classify to write the labels, or --drop to remove phrases");
+        }
+        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read))))
+                .keepAtLeast(least == null ? 0 : least);
+        List<Path> others = removed == null || OptionValues.isDash(removed) ? List.of() : List.of(removed);
+        Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
+                + pages.text() + rules.text() + (least == null ? "" : " keep " + least);
+        int code;
+        if (folder == null) {
+            code = output.run(console, others, how, files -> toOne(cleaner, files));
+        } else {
+            try (OutputFolder into = OutputFolder.open(folder, to.suffix())) {
+                code = output.run(console, others, how, files -> toFolder(cleaner, files, into));
+            }
+        }
+        console.out().flush();
+        outcomes.tell(console);
+        if (report.isWanted()) {
+            report.write(console, summary.html());
+        }
+        return code;
+    }
+
+    /** Returns the output for removed spans, or null without --removed. */
+    private @Nullable RecordOutput spans(@Nullable OutputFiles files) {
+        if (removed == null) {
+            return null;
+        }
+        return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
+    }
+
+    private int toOne(ArticleCleaner cleaner, @Nullable OutputFiles files) throws IOException {
+        OutputFiles own = output.toFile() ? files : null;
+        RecordOutput out = own == null ? console.out() : own.out(0);
+        RecordOutput spans = spans(files);
+        JoinedTexts joined =
+                own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
+        CleanedRecords records = new CleanedRecords(to, removed != null);
+        if (records.isSequential()) {
+            scanColumns(records);
+        }
+        DocumentRun run = new DocumentRun(console, input, files, own == null);
+        int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
+            @Override
+            public void write(Document document, Cleaned cleaned) throws IOException {
+                Entry entry = cleaned.entry().get();
+                emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
+                addToReport(cleaner, document, cleaned.result());
+            }
+
+            @Override
+            public void skip(Document document) {
+                records.skip(document, text -> text.clean(cleaner));
+                addToReport(cleaner, document, null);
+            }
+
+            @Override
+            public void end(Documents documents) throws IOException {
+                emit(records.end(documents.header(), documents.blank()));
+            }
+
+            private void emit(Entry entry) throws IOException {
+                out.write(entry.text());
+                if (spans != null) {
+                    spans.write(entry.log());
+                }
+            }
+        });
+        out.flush();
+        run.sum();
+        return code;
+    }
+
+    /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
+    private void scanColumns(CleanedRecords records) throws IOException {
+        List<String> names = input.names();
+        if (!names.stream()
+                .allMatch(name -> !name.equals("-")
+                        && (Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name))))) {
+            return;
+        }
+        boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
+        try (Documents documents = input.open(console)) {
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                if (oneFile
+                        && document instanceof Document.Text text
+                        && FIXED_COLUMNS.contains(text.origin().format())) {
+                    return;
+                }
+                records.expect(document);
+            }
+        }
+    }
+
+    private int toFolder(ArticleCleaner cleaner, @Nullable OutputFiles files, OutputFolder into) throws IOException {
+        RecordOutput spans = spans(files);
+        boolean leave = output.resume() && spans == null;
+        DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed));
+        int code = run.run(
+                document -> leave && into.has(into.name(document))
+                        ? new Cleaned(null, () -> new Entry("", ""))
+                        : clean(cleaner, new CleanedRecords(to, removed != null), document, into.name(document)),
+                new DocumentRun.Sink<Cleaned>() {
+                    @Override
+                    public void write(Document document, Cleaned done) throws IOException {
+                        Entry cleaned = done.entry().get();
+                        addToReport(cleaner, document, done.result());
+                        String name = into.name(document);
+                        if (document instanceof Document.Text && !into.take(name)) {
+                            run.fail(name + ": two records have this name (expected ids that differ)");
+                            return;
+                        }
+                        if (document instanceof Document.Text text && !(leave && into.has(name))) {
+                            Optional<String> conflict = conflict(text, name);
+                            if (conflict.isPresent()) {
+                                run.fail(name + ": --out-dir would overwrite " + conflict.get());
+                                return;
+                            }
+                            into.write(name, cleaned.text());
+                        }
+                        if (spans != null) {
+                            spans.write(cleaned.log());
+                        }
+                    }
+
+                    @Override
+                    public void skip(Document document) {
+                        into.take(into.name(document));
+                        addToReport(cleaner, document, null);
+                    }
+                });
+        run.sum();
+        return code;
+    }
+
+    /** Runs on a worker thread and does everything that does not depend on the order of records. */
+    private Cleaned clean(ArticleCleaner cleaner, CleanedRecords records, Document document, String file) {
+        if (!(document instanceof Document.Text text)) {
+            return new Cleaned(null, () -> records.of((Document.Failed) document));
+        }
+        CleanedArticle result = text.clean(cleaner);
+        outcomes.count(result);
+        if (removed != null || report.isWanted()) {
+            result.removed(); // computes the reasons while this thread still holds the article's features
+        }
+        if (records.isSequential()) {
+            return new Cleaned(result, () -> records.of(text, result, file));
+        }
+        Entry entry = records.of(text, result, file);
+        return new Cleaned(result, () -> entry);
+    }
+
+    /** Adds a record to the report, classifying it again if an interrupted run wrote it. */
+    private void addToReport(ArticleCleaner cleaner, Document document, @Nullable CleanedArticle result) {
+        if (!(document instanceof Document.Text text)) {
+            summary.addFailure();
+        } else if (report.isWanted()) {
+            summary.add(text.id(), text.site(), result == null ? text.clean(cleaner) : result);
+        }
+    }
+
+    /** Describes the file that writing a record to the output folder would destroy, if any. */
+    private Optional<String> conflict(Document.Text text, String name) throws IOException {
+        Path target = Objects.requireNonNull(folder).resolve(name);
+        String source = text.origin().file();
+        Optional<String> conflict = guard.conflict(target);
+        boolean inPlace = conflict.isPresent()
+                && OverwriteGuard.same(target, Path.of(source))
+                && InPlaceCleaning.obstacle(source, input.readOptions(), to, true)
+                        .isEmpty();
+        return inPlace ? Optional.empty() : conflict;
+    }
+}

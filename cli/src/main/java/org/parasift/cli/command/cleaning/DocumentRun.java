@@ -1,0 +1,171 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.ProgressBar;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.Layout;
+import org.parasift.train.corpus.InputException;
+
+/**
+ * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
+ * shows progress and counts records. Used by all commands that write one record per input record.
+ */
+final class DocumentRun {
+    /** Receives finished records in order. */
+    interface Sink<R> {
+        void write(Document document, R record) throws IOException;
+
+        /** Skips a record that an interrupted run has written. */
+        default void skip(Document document) {}
+
+        /** Called after the last record. */
+        default void end(Documents documents) throws IOException {}
+    }
+
+    private record Done<R>(Document document, R record) {}
+
+    private final Console console;
+    private final InputOptions input;
+    private final @Nullable OutputFiles files;
+    private final ProgressBar progress;
+    private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
+    private long before;
+    private long records;
+    private long failed;
+
+    /** Counts records in {@code files} so that the run can be resumed; it is null if the output is not a file. */
+    DocumentRun(Console console, InputOptions input, @Nullable OutputFiles files, boolean resultsOnStandardOutput) {
+        this.console = console;
+        this.input = input;
+        this.files = files;
+        this.progress = new ProgressBar(console, resultsOnStandardOutput);
+    }
+
+    /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
+    <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
+        try (progress;
+                Documents documents = input.open(console);
+                OrderedTasks<Done<R>> tasks = new OrderedTasks<>(
+                        input.threads() == 1 ? 0 : input.threads(),
+                        4 * input.threads(),
+                        done -> write(done, sink, documents))) {
+            documents.onIdle(() -> tasks.flush(() -> flush(console, files)));
+            skip(documents, sink);
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                tasks.submit(() -> done(document, work));
+            }
+            tasks.finish();
+            sink.end(documents);
+            console.tell(documents.notices(), documents.replaced());
+        }
+        return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    static void flush(Console console, @Nullable OutputFiles files) throws IOException {
+        console.out().flush();
+        if (files != null) {
+            files.flush();
+        }
+    }
+
+    /** Enables the final summary of count, layout and speed, printed if there are several records. */
+    void sum() {
+        if (records < 2 && !console.isTalkOnTerminal()) {
+            return;
+        }
+        StringBuilder text = new StringBuilder();
+        String between = "; plain text with ";
+        for (Map.Entry<Layout, Long> layout : layouts.entrySet()) {
+            text.append(between).append(layout.getKey().words());
+            text.append(layouts.size() > 1 ? " " + Figures.grouped(layout.getValue()) : "");
+            between = ", ";
+        }
+        double seconds = progress.seconds();
+        text.append(
+                seconds < 2 ? "" : "; " + progress.rate(records - before) + " for " + ProgressBar.clockTime(seconds));
+        console.counts().tell(text.toString());
+    }
+
+    private <R> void skip(Documents documents, Sink<R> sink) {
+        if (files != null) {
+            failed = files.failed();
+            console.counts().failedBefore(failed);
+            for (long i = 0; i < files.records() && documents.hasNext(); i++) {
+                Document document = documents.next();
+                count(document);
+                sink.skip(document);
+            }
+            before = records;
+        }
+    }
+
+    /** Turns a record that is rejected or exhausts the heap into a failed record. */
+    private static <R> Done<R> done(Document document, Function<Document, R> work) {
+        try {
+            return new Done<>(document, work.apply(document));
+        } catch (InputException e) {
+            return failed(document, String.valueOf(e.getMessage()), work);
+        } catch (OutOfMemoryError e) {
+            // This record's memory is collectable by now, and the others may need less.
+            int paragraphs = document instanceof Document.Text text
+                    ? text.article().paragraphs().size()
+                    : 0;
+            String reason = document.id() + ": out of memory with " + Figures.count(paragraphs, "paragraph")
+                    + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
+            return failed(document, reason, work);
+        }
+    }
+
+    private static <R> Done<R> failed(Document document, String reason, Function<Document, R> work) {
+        Document failure = new Document.Failed(document.id(), reason);
+        return new Done<>(failure, work.apply(failure));
+    }
+
+    private <R> void write(Done<R> done, Sink<R> sink, Documents documents) throws IOException {
+        if (done.document() instanceof Document.Failed failure) {
+            if (input.strict()) {
+                throw new IOException(failure.reason());
+            }
+            fail(failure.reason());
+        }
+        count(done.document());
+        sink.write(done.document(), done.record());
+        if (files != null) {
+            files.done(records, failed);
+        }
+        if (progress.isDue()) {
+            progress.show(documents.share(), this::counts);
+        }
+    }
+
+    /** Counts a record that could not be processed. */
+    void fail(String reason) {
+        failed++;
+        console.counts().fail(reason);
+        console.complain(reason);
+    }
+
+    private void count(Document document) {
+        records++;
+        console.counts().add(1);
+        if (document instanceof Document.Text text && text.origin().format() == Format.TEXT) {
+            layouts.merge(Layout.of(text.article()), 1L, Long::sum);
+        }
+    }
+
+    private String counts() {
+        return console.counts() + ", " + progress.rate(records - before);
+    }
+}

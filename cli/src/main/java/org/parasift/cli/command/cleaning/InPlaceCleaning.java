@@ -1,0 +1,59 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.ReadOptions;
+
+/** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
+final class InPlaceCleaning {
+    private InPlaceCleaning() {}
+
+    /**
+     * Reads a file and returns the reason why it cannot be cleaned in place, if there is one.
+     *
+     * @param singleRecord whether the output holds only one of the file's records
+     */
+    static Optional<String> obstacle(String file, ReadOptions options, OutputFormat to, boolean singleRecord)
+            throws IOException {
+        if (file.toLowerCase(Locale.ROOT).matches(".*\\.(gz|zst|xz|br)")) {
+            return Optional.of("it is compressed");
+        }
+        try (Documents documents = ArticleIO.open(Path.of(file), options)) {
+            for (int i = 0; documents.hasNext(); i++) {
+                Document document = documents.next();
+                if (document instanceof Document.Failed failure) {
+                    return Optional.of("a record would be lost: " + failure.reason());
+                }
+                if (document instanceof Document.Text text && !isOwnFormat(text.origin(), to)) {
+                    return Optional.of("the output has another format");
+                }
+                if (singleRecord && i > 0) {
+                    return Optional.of("it holds several records");
+                }
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOwnFormat(Document.Origin origin, OutputFormat to) {
+        return switch (to) {
+            case CSV -> origin.format() == Format.CSV;
+            case TSV -> origin.format() == Format.TSV;
+            case TEXT -> origin.format() == Format.TEXT || origin.format() == Format.LINES;
+            // Objects inside an array or a wrapper are preceded by more than whitespace.
+            case JSONL ->
+                origin.format() == Format.JSONL
+                        && origin.json()
+                                .filter(json ->
+                                        json.before().replace('\uFEFF', ' ').isBlank())
+                                .isPresent();
+        };
+    }
+}

@@ -1,0 +1,151 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Session;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.ProgressBar;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.read.LineBatches;
+import org.parasift.io.internal.read.LineCursor;
+import org.parasift.io.internal.write.PredictionRecords;
+import org.parasift.train.io.Notices;
+import org.parasift.train.io.TextDecoder;
+
+/**
+ * Writes a label for each line of input. For speed, it processes batches of 256 kB without allocating an object per text. A line
+ * that cannot be classified gives {@value #ERROR}. The output is the same for any number of threads.
+ */
+final class LineRun {
+    /** Replaces the label of a line that cannot be classified. */
+    private static final String ERROR = PredictionRecords.ERROR;
+
+    private final Console console;
+    private final InputOptions input;
+    private final List<byte[]> labels;
+    private final ThreadLocal<Session> sessions;
+    private final Notices notices = new Notices();
+    private long records;
+    private long failed;
+    private long replaced;
+
+    /** The result of a batch. */
+    private static final class Labelled {
+        final ByteArrayOutputStream lines;
+        final List<String> failures = new ArrayList<>();
+        final Notices notices = new Notices();
+        long records;
+        long replaced;
+
+        Labelled(int size) {
+            lines = new ByteArrayOutputStream(size / 16);
+        }
+    }
+
+    LineRun(Console console, InputOptions input, ParagraphClassifier classifier) {
+        this.console = console;
+        this.input = input;
+        this.labels = classifier.model().labels().stream()
+                .map(label -> (label.replaceAll("\\R", " ") + "\n").getBytes(StandardCharsets.UTF_8))
+                .toList();
+        this.sessions = ThreadLocal.withInitial(classifier::session);
+    }
+
+    /** Labels all lines and returns the exit code. */
+    int run(RecordOutput out, @Nullable OutputFiles files) throws IOException {
+        long skip = files == null ? 0 : files.records();
+        failed = files == null ? 0 : files.failed();
+        records = skip;
+        console.counts().add(skip);
+        console.counts().failedBefore(failed);
+        try (ProgressBar progress = new ProgressBar(console, files == null);
+                LineBatches batches = input.openLines(console);
+                OrderedTasks<Labelled> tasks =
+                        new OrderedTasks<>(input.threads(), 2 * input.threads(), done -> write(done, out, files))) {
+            batches.onIdle(() -> tasks.flush(() -> DocumentRun.flush(console, files)));
+            long left = skip;
+            for (LineBatches.Batch batch = batches.next(); batch != null; batch = batches.next()) {
+                // Batch boundaries depend on how the input arrives, so a resumed run skips by line.
+                LineBatches.Batch next = batch;
+                long written = left;
+                left = left == 0 ? 0 : Math.max(0, left - size(batch));
+                tasks.submit(() -> label(next, written));
+                if (progress.isDue()) {
+                    progress.show(batches.share(), () -> console.counts() + ", " + progress.rate(records - skip));
+                }
+            }
+            tasks.finish();
+        }
+        out.flush();
+        console.tell(notices, replaced);
+        if (records > 1 || console.isTalkOnTerminal()) {
+            console.counts().tell("");
+        }
+        return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    private static long size(LineBatches.Batch batch) {
+        byte[] bytes = batch.bytes();
+        return 1
+                + IntStream.range(0, bytes.length - 1)
+                        .filter(i -> bytes[i] == '\n')
+                        .count();
+    }
+
+    private void write(Labelled done, RecordOutput out, @Nullable OutputFiles files) throws IOException {
+        records += done.records;
+        console.counts().add(done.records);
+        if (input.strict() && !done.failures.isEmpty()) {
+            throw new IOException(done.failures.get(0));
+        }
+        done.failures.forEach(console.counts()::fail);
+        done.failures.forEach(console::complain);
+        failed += done.failures.size();
+        replaced += done.replaced;
+        notices.addAll(done.notices);
+        out.write(done.lines.toByteArray());
+        if (files != null) {
+            files.done(records, failed);
+        }
+    }
+
+    private Labelled label(LineBatches.Batch batch, long skip) {
+        Labelled done = new Labelled(batch.bytes().length);
+        Session session = sessions.get();
+        TextDecoder decoder = new TextDecoder(input.encoding().isEmpty(), input.lenient());
+        LineCursor cursor = new LineCursor(batch, decoder, done.notices);
+        while (cursor.advance()) {
+            if (cursor.line() - batch.line() < skip) {
+                continue;
+            }
+            done.records++;
+            try {
+                session.open(cursor.text());
+                done.lines.writeBytes(labels.get(session.classify(0)));
+            } catch (InvalidInputException e) {
+                fail(done, String.valueOf(e.getMessage()));
+            }
+        }
+        done.replaced = decoder.replaced();
+        batch.failure().filter(reason -> skip == 0).ifPresent(reason -> {
+            done.records++;
+            fail(done, reason);
+        });
+        return done;
+    }
+
+    private static void fail(Labelled done, String reason) {
+        done.failures.add(reason);
+        done.lines.writeBytes((ERROR + "\n").getBytes(StandardCharsets.US_ASCII));
+    }
+}

@@ -1,0 +1,126 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.internal.write.Restorer;
+import org.parasift.train.io.IoMessages;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Restores original texts from cleaned ones and the log of {@code clean --removed}. */
+@Command(
+        name = "restore",
+        header = "Rebuilds the input of a cleaning run.",
+        description =
+                "Combines the output of 'clean' with its --removed log. Text files, and tables or JSON that were written"
+                        + " as csv, tsv or jsonl, are restored byte for byte.",
+        footer = """
+
+                Examples:
+                  parasift clean article.txt --removed removed.jsonl > clean.txt
+                  parasift restore clean.txt --removed removed.jsonl | cmp - article.txt
+                  parasift clean in.jsonl --to jsonl --removed removed.jsonl -o clean.jsonl
+                  parasift restore clean.jsonl --removed removed.jsonl | cmp - in.jsonl
+                  parasift clean articles/ --removed removed.jsonl --out-dir clean/
+                  parasift restore clean/ --removed removed.jsonl --out-dir again/""")
+public final class RestoreCommand extends BaseCommand {
+
+    @Parameters(
+            paramLabel = "CLEANED",
+            description = "Output of clean: a file, a folder written with --out-dir, or - for standard input.")
+    private String cleaned = "-";
+
+    @Option(
+            names = "--removed",
+            required = true,
+            paramLabel = "FILE",
+            description = "Log written by clean --removed, or - for standard input.")
+    private Path removed = Path.of("");
+
+    @Mixin
+    private final SingleOutputOption output = new SingleOutputOption();
+
+    @Option(
+            names = "--out-dir",
+            paramLabel = "FOLDER",
+            description = "Restore the files of a cleaned folder into FOLDER (default: concatenate them).")
+    private @Nullable Path folder;
+
+    private int code = ExitCode.DONE;
+
+    @Override
+    protected int run() throws IOException {
+        boolean fromFolder = !cleaned.equals("-") && Files.isDirectory(Path.of(cleaned));
+        check(folder == null || fromFolder, "--out-dir requires the folder that clean --out-dir wrote");
+        check(folder == null || !output.toFile(), "--out-dir and -o cannot be combined");
+        check(
+                !(cleaned.equals("-") && OptionValues.isDash(removed)),
+                "CLEANED and --removed cannot both be standard input");
+        try (BufferedReader log = open(removed.toString())) {
+            Restorer restorer = new Restorer(log, removed.toString(), cleaned, this::lost);
+            if (folder != null) {
+                try (OutputFolder into = OutputFolder.open(folder, "")) {
+                    restorer.fromFolder((name, text) -> write(into, name, text));
+                }
+            } else if (fromFolder) {
+                output.write(console, out -> restorer.fromFolder((name, text) -> out.write(text)));
+            } else {
+                try (BufferedReader kept = open(cleaned)) {
+                    output.write(console, out -> restorer.fromFile(kept, (name, text) -> out.write(text)));
+                }
+            }
+            console.counts().add(restorer.records());
+        }
+        return code;
+    }
+
+    private void lost(String reason) {
+        console.counts().fail(reason);
+        console.complain("not restored, because clean could not read it: " + reason);
+        code = ExitCode.BAD_INPUT;
+    }
+
+    /** Restoring in place is allowed, since the result contains everything that the cleaned input did. */
+    @Override
+    protected OverwriteGuard checkFiles() throws IOException {
+        Set<String> options = Set.of("--output");
+        boolean inPlace = folder != null || !Files.isDirectory(Path.of(cleaned));
+        return new OverwriteGuard(
+                spec, Set.of("--output", "--out-dir"), OverwriteGuard.outputs(spec, options), inPlace, false);
+    }
+
+    private void write(OutputFolder into, String name, byte[] original) throws IOException {
+        Optional<String> conflict =
+                guard.conflict(Objects.requireNonNull(folder).resolve(name));
+        if (conflict.isPresent()) {
+            throw new IOException(name + ": --out-dir would overwrite " + conflict.get());
+        }
+        into.write(name, original);
+    }
+
+    private BufferedReader open(String name) throws IOException {
+        try {
+            InputStream in = name.equals("-") ? console.in() : Files.newInputStream(Path.of(name));
+            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(name, e), e);
+        }
+    }
+}

@@ -1,0 +1,10 @@
+/**
+ * The commands that apply a model to articles: {@code clean}, {@code classify} and {@code explain}, and {@code restore}. Start with
+ * {@link org.parasift.cli.command.cleaning.CleanCommand}; {@code DocumentRun} reads the input and distributes it to threads.
+ *
+ * <p>Internal: not part of the API.
+ */
+@NullMarked
+package org.parasift.cli.command.cleaning;
+
+import org.jspecify.annotations.NullMarked;

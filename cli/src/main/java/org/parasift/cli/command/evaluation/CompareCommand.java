@@ -1,0 +1,133 @@
+package org.parasift.cli.command.evaluation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.output.ComparisonText;
+import org.parasift.cli.output.Figures;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.eval.TrainedOn;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Compares two models on the same labelled data. */
+@Command(
+        name = "compare",
+        header = "Tests which of two models is better.",
+        description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
+                + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
+                + " the data has a site column, and articles otherwise.",
+        footer = """
+
+                Examples:
+                  parasift compare built-in new.psm fresh.csv
+                  parasift compare old.psm new.psm - --json - < fresh.csv""")
+public final class CompareCommand extends BaseCommand {
+    private static final String OTHER_LABELS = "; both models must know every label in the data";
+
+    @Parameters(index = "0", paramLabel = "A.psm", description = "The first model: a file or 'built-in'.")
+    private @Nullable Path a;
+
+    @Parameters(index = "1", paramLabel = "B.psm", description = "The second model.")
+    private @Nullable Path b;
+
+    @Parameters(index = "2", paramLabel = "DATA", description = DataOptions.DATA)
+    private @Nullable Path data;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
+
+    @Mixin
+    private final UnitOption unit = new UnitOption();
+
+    @Mixin
+    private final JsonOption json = new JsonOption();
+
+    @Mixin
+    private final DataOptions columns = new DataOptions();
+
+    @Override
+    protected int run() throws IOException {
+        ModelOption nameA = new ModelOption(Objects.requireNonNull(a));
+        ModelOption nameB = new ModelOption(Objects.requireNonNull(b));
+        Model first = nameA.read(console);
+        Model second = nameB.read(console);
+        TreeSet<String> all = new TreeSet<>(first.labels());
+        all.addAll(second.labels());
+        List<String> labels = List.copyOf(all);
+        Corpus corpus = columns.read(console, data).spelledLike(labels);
+        if (corpus.counted().isEmpty()) {
+            throw new InputException(corpus.file(), 0, "no labelled row", "at least one; see --label-column");
+        }
+        corpus.requireLabels(first.labels(), nameA.shown(), OTHER_LABELS);
+        corpus.requireLabels(second.labels(), nameB.shown(), OTHER_LABELS);
+        ParagraphClassifier one = ParagraphClassifier.of(first);
+        ParagraphClassifier two = ParagraphClassifier.of(second);
+        TreeSet<String> leaked = new TreeSet<>(Evaluation.leaked(one, corpus));
+        leaked.addAll(Evaluation.leaked(two, corpus));
+        List<Example> fair = Evaluation.unseen(corpus, leaked);
+        boolean known =
+                fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
+        PairedComparison comparison = PairedComparison.of(
+                labels,
+                Evaluation.predictions(one, labels, fair),
+                Evaluation.predictions(two, labels, fair),
+                unit.of(corpus),
+                seed);
+        ObjectNode figures = comparison.toJson();
+        TrainedOn.files(first, corpus).forEach(figures.putArray("trainedOnA")::add);
+        TrainedOn.files(second, corpus).forEach(figures.putArray("trainedOnB")::add);
+        leaked.forEach(figures.putArray("leaked")::add);
+        String unfair = seen(first, "A", corpus) + seen(second, "B", corpus);
+        if (known && unfair.isEmpty()) {
+            unfair = "every article was used to train one of the models; ";
+        }
+        String sentence = comparison.sentence("A", "B");
+        if (!unfair.isEmpty() && comparison.units().differing() > 0) {
+            sentence = "Undecided: " + unfair + "use data that neither was trained on.";
+            figures.put("sentence", sentence);
+        }
+        List<String> leftOut = known ? List.of() : List.copyOf(leaked);
+        json.write(console, text(corpus, comparison, leftOut) + sentence + "\n", () -> figures);
+        return ExitCode.DONE;
+    }
+
+    private String text(Corpus corpus, PairedComparison comparison, List<String> leftOut) {
+        return "A         " + a + "\nB         " + b + "\ndata      " + corpus.name() + ": "
+                + Figures.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
+                + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
+                + independent(comparison)
+                + "\n"
+                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn(leftOut) + "\n") + "\n"
+                + ComparisonText.figures(comparison, "A", "B");
+    }
+
+    private static String independent(PairedComparison comparison) {
+        PairedComparison.Units units = comparison.units();
+        if (units.name().equals("site")) {
+            return " from " + Figures.count(units.all(), "site");
+        }
+        return units.all() < comparison.articles() ? ", " + units.all() + " after merging near-duplicates" : "";
+    }
+
+    private static String seen(Model model, String name, Corpus corpus) {
+        List<String> files = TrainedOn.files(model, corpus);
+        return files.isEmpty() ? "" : name + " was trained on " + String.join(", ", files) + "; ";
+    }
+}

@@ -1,0 +1,146 @@
+package org.parasift.cli.command.evaluation;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Calibration;
+import org.parasift.classify.Model;
+import org.parasift.classify.Trees;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.output.Figures;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Describes a model file. */
+@Command(
+        name = "inspect",
+        header = "Describes a model file.",
+        description = "Prints the labels, thresholds, feature recipe, provenance and highest-weighted features.",
+        footer = """
+
+                Examples:
+                  parasift inspect
+                  parasift inspect articles.psm --features 50
+                  cat articles.psm | parasift inspect -""")
+public final class InspectCommand extends BaseCommand {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "MODEL",
+            description = "Model file, or - for standard input (default: built-in).")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--features",
+            converter = OptionValues.Count.class,
+            paramLabel = "N",
+            description = "Number of features to list (default: 10).")
+    private int features = 10;
+
+    @Override
+    protected int run() throws IOException {
+        ModelOption option = new ModelOption(file);
+        Model model = option.read(console);
+        String size = model.trees()
+                .map(trees -> trees.columns().size() + " columns under " + Figures.count(trees.size(), "tree"))
+                .orElseGet(() -> Integer.toString(model.size()));
+        String spam = model.policy().dropLabel();
+        StringBuilder text = new StringBuilder("file         " + option.shown() + ", "
+                + ModelOption.bytes(model).length + " bytes"
+                + "\nlabels       " + String.join(", ", model.labels())
+                + "\nfeatures     " + size
+                + "\nlink         " + model.link() + "\n");
+        model.fineTuning()
+                .ifPresent(tuning -> text.append("fine-tuning  " + Figures.count(model.size(), "feature") + ", scale "
+                        + Figures.score(tuning.scale()) + ", bias " + Figures.signed(tuning.bias()) + "\n"));
+        model.smoothing()
+                .ifPresent(how -> text.append("runs         score " + how.output()
+                        + " is smoothed over up to four paragraphs, with a bonus of " + Figures.score(how.step())
+                        + " for each further one\n"));
+        text.append("calibration  " + calibration(model.calibration()) + "\ndecisions    "
+                + (model.labels().contains(spam)
+                        ? "P(" + spam + "): " + Figures.thresholds(model.policy())
+                        : "none: there is no label " + spam)
+                + "\n");
+        model.topicModel()
+                .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
+                        + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())
+                        + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
+        text.append("\nrecipe\n").append(model.recipe().toString().indent(2));
+        text.append("\nmanifest\n");
+        model.manifest().forEach((key, value) -> {
+            if (!key.equals("recipe")) {
+                long lines = value.strip().lines().count();
+                text.append("  " + key + " = " + (lines > 1 ? lines + " lines" : value.strip()) + "\n");
+            }
+        });
+        strongest(text, model);
+        console.out().write(text);
+        return ExitCode.DONE;
+    }
+
+    private static String calibration(Calibration calibration) {
+        if (calibration instanceof Calibration.Platt platt) {
+            return "Platt, slope " + Figures.score(platt.slope()) + ", intercept " + Figures.score(platt.intercept());
+        }
+        if (calibration instanceof Calibration.PerLabel perLabel) {
+            boolean platt = perLabel.curves().get(0) instanceof Calibration.Platt;
+            return (platt ? "Platt" : "isotonic") + ", one curve per label, normalized";
+        }
+        return calibration instanceof Calibration.Isotonic isotonic
+                ? "isotonic, " + Figures.count(isotonic.from().size(), "point")
+                : "none";
+    }
+
+    private void strongest(StringBuilder text, Model model) {
+        if (model.trees().isPresent()) {
+            columns(text, model.trees().get());
+            if (model.fineTuning().isEmpty()) {
+                return;
+            }
+        }
+        Map<Long, Integer> rowOf = new TreeMap<>();
+        for (int row = 0; row < model.size(); row++) {
+            if (model.names().containsKey(model.key(row))) {
+                rowOf.put(model.key(row), row);
+            }
+        }
+        int first = model.labels().size() == 2 ? 1 : 0;
+        for (int label = first; label < model.labels().size(); label++) {
+            int of = label;
+            List<Map.Entry<Long, Integer>> rows = rowOf.entrySet().stream()
+                    .sorted(Comparator.comparingDouble(entry -> -model.weight(entry.getValue(), of)))
+                    .toList();
+            text.append("\nstrongest for ").append(model.labels().get(label)).append('\n');
+            rows.stream().limit(features).forEach(entry -> line(text, model, entry, of));
+            if (first == 1) {
+                text.append("\nstrongest for ").append(model.labels().get(0)).append('\n');
+                for (int i = rows.size() - 1; i >= Math.max(0, rows.size() - features); i--) {
+                    line(text, model, rows.get(i), 0);
+                }
+            }
+        }
+    }
+
+    private void columns(StringBuilder text, Trees trees) {
+        text.append("\nmost frequent splits in " + Figures.count(trees.size(), "tree") + "\n");
+        trees.asked().entrySet().stream()
+                .sorted(Map.Entry.<String, Integer>comparingByValue()
+                        .reversed()
+                        .thenComparing(Map.Entry.comparingByKey()))
+                .limit(features)
+                .forEach(column -> text.append(Figures.line(Figures.grouped(column.getValue()), column.getKey())));
+    }
+
+    private static void line(StringBuilder text, Model model, Map.Entry<Long, Integer> entry, int label) {
+        String name = model.names().get(entry.getKey());
+        text.append(Figures.line(Figures.signed(model.weight(entry.getValue(), label)), String.valueOf(name)));
+    }
+}

@@ -1,0 +1,45 @@
+package org.parasift.cli.command.evaluation;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.output.Console;
+import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.JsonWriter;
+import picocli.CommandLine.Option;
+
+/** The option that writes metrics as JSON. */
+final class JsonOption {
+    @Option(
+            names = "--json",
+            converter = OptionValues.FiguresPath.class,
+            paramLabel = "FILE",
+            description = "Write the metrics as JSON. With -, print them instead of the text output.")
+    private @Nullable Path json;
+
+    /** Returns whether the JSON goes to standard output. */
+    boolean instead() {
+        return OptionValues.isDash(json);
+    }
+
+    /** Returns whether JSON output was requested. */
+    boolean isWanted() {
+        return json != null;
+    }
+
+    /** Writes the text and, if requested, the JSON. */
+    void write(Console console, String text, Supplier<ObjectNode> figures) throws IOException {
+        if (instead()) {
+            console.out().write(JsonWriter.indented(figures.get()));
+        } else {
+            console.out().write(text);
+            if (json != null) {
+                AtomicFile.write(json, JsonWriter.indented(figures.get()));
+            }
+        }
+        console.out().flush();
+    }
+}

@@ -1,0 +1,142 @@
+package org.parasift.cli.command.labelling;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.output.ComparisonText;
+import org.parasift.cli.output.Figures;
+import org.parasift.text.Article;
+import org.parasift.train.adapt.Adaptation;
+import org.parasift.train.adapt.SiteAdapter;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.news.RawArticle;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adapts the built-in model to a new site. */
+@Command(
+        name = "adapt",
+        header = "Adapts a model to one site.",
+        description =
+                "Fine-tunes the model on labelled articles and remembers the lines that recur in unlabelled ones.",
+        footer = """
+
+                Labelled articles help most; unlabelled articles alone change little. With labels, the model is \
+                cross-validated before and after, and a model that scores worse is not written.
+
+                Examples:
+                  parasift adapt --unlabelled crawl/ labelled.csv -o site.psm
+                  parasift adapt --unlabelled crawl.jsonl -o site.psm""")
+public final class AdaptCommand extends BaseCommand {
+    private static final int LEAST_ARTICLES = 5;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "LABELS.csv",
+            description = "Labelled articles from the site, with the columns article, paragraph, label and text.")
+    private @Nullable Path labels;
+
+    @Option(
+            names = "--unlabelled",
+            required = true,
+            paramLabel = "DIR",
+            description = "Unlabelled articles from the site: a file or folder in any input format. Repeatable.")
+    private List<String> unlabelled = new ArrayList<>();
+
+    @Mixin
+    private final ModelOption model = new ModelOption();
+
+    @Option(
+            names = {"-o", "--output"},
+            required = true,
+            converter = OptionValues.ModelPath.class,
+            paramLabel = "OUT.psm",
+            description = "Model file, or - for standard output.")
+    private @Nullable Path output;
+
+    @Option(names = "--anyway", description = "Write the model even if it scores worse.")
+    private boolean anyway;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
+
+    @Mixin
+    private final DataOptions columns = new DataOptions();
+
+    @Override
+    protected int run() throws IOException {
+        Path to = Objects.requireNonNull(output);
+        Model old = model.readNews(console);
+        List<Article> articles = UnlabelledArticles.read(console, unlabelled).stream()
+                .map(RawArticle::article)
+                .toList();
+        if (articles.size() < LEAST_ARTICLES) {
+            throw new InputException(
+                    String.join(", ", unlabelled),
+                    0,
+                    Figures.count(articles.size(), "article"),
+                    LEAST_ARTICLES + " or more");
+        }
+        Corpus labelled = labels == null
+                ? Corpus.EMPTY
+                : checked(columns.read(console, labels).spelledLike(old.labels()), old);
+        SiteAdapter site = new SiteAdapter(old, articles);
+        Adaptation adapted = Adaptation.of(site, labelled, seed);
+        StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
+        List<String> known = Evaluation.leaked(ParagraphClassifier.of(old), labelled);
+        Optional<PairedComparison> comparison = site.heldOut(labelled, seed).map(SiteAdapter.HeldOut::comparison);
+        comparison.ifPresentOrElse(
+                found -> text.append("\nheld out  by article, before and after")
+                        .append(known.isEmpty() ? "" : ", excluding " + Figures.trainedOn(known))
+                        .append("\n\n")
+                        .append(ComparisonText.of(found, "before", "after")),
+                () -> text.append("warning   the model was not evaluated: that requires at least ")
+                        .append(Adaptation.LEAST_HELD_OUT)
+                        .append(" distinct labelled articles that did not train the original model\n"));
+        boolean worse = comparison.isPresent() && comparison.get().f1().value() < 0;
+        boolean toOut = OptionValues.isDash(to);
+        if (worse && !anyway) {
+            text.append("wrote     nothing: F1 is lower on these articles (--anyway writes it)\n");
+        } else {
+            ModelOption.write(console, adapted.model(), to);
+            text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
+        }
+        console.describe(text, toOut);
+        return worse && !anyway ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    private static Corpus checked(Corpus corpus, Model model) {
+        corpus.requireArticles();
+        corpus.requireLabels(model.labels(), "the model", "");
+        return corpus;
+    }
+
+    private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {
+        return "model     " + model.shown() + "\n"
+                + "learned   " + Figures.count(labelled.counted().size(), "labelled paragraph") + " of "
+                + Figures.count(labelled.articles().size(), "article") + "; "
+                + Figures.count(adapted.recurring(), "recurring line") + " in "
+                + Figures.count(articles.size(), "unlabelled article") + "\n"
+                + "topic     " + adapted.model().manifest().get(FineTuner.TOPIC) + "\n"
+                + "changed   the decision on " + Figures.count(adapted.changed(), "paragraph") + " of "
+                + Figures.grouped(adapted.paragraphs()) + "\n";
+    }
+}

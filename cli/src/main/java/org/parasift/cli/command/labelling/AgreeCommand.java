@@ -1,0 +1,147 @@
+package org.parasift.cli.command.labelling;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.label.LabelFile;
+import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.ScoreTable;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.eval.Agreement;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Compares and merges two label files. */
+@Command(
+        name = "agree",
+        header = "Measures the agreement between two label files.",
+        description = "Reports Cohen's kappa with a 95%% bootstrap interval by article, and lists every paragraph on"
+                + " which the files disagree.",
+        footer = """
+
+                With -o, the files are merged. Paragraphs with conflicting labels get sure=no and are not trained on until \
+                you resolve them, for example with 'parasift label crawl/ -o both.csv'. Conflicting kinds are left empty.
+
+                Examples:
+                  parasift agree anna.csv ben.csv
+                  parasift agree anna.csv ben.csv -o both.csv""")
+public final class AgreeCommand extends BaseCommand {
+    @Parameters(index = "0", paramLabel = "A", description = DataOptions.DATA)
+    private @Nullable Path a;
+
+    @Parameters(index = "1", paramLabel = "B", description = "The second set of labels.")
+    private @Nullable Path b;
+
+    @Option(
+            names = {"-o", "--output"},
+            converter = OptionValues.LabelsPath.class,
+            paramLabel = "BOTH.csv",
+            description = "Merge the labels into a new file. The inputs may cover different articles.")
+    private @Nullable Path output;
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
+
+    @Mixin
+    private final DataOptions columns = new DataOptions();
+
+    @Override
+    protected int run() throws IOException {
+        Corpus first = columns.read(console, a);
+        Corpus second = columns.read(console, b);
+        boolean apart = Collections.disjoint(
+                Example.byArticle(first.examples()).keySet(),
+                Example.byArticle(second.examples()).keySet());
+        if (!apart || output == null) {
+            Agreement agreement = Agreement.of(first, second, seed);
+            console.out().write(text(agreement));
+        }
+        if (output != null) {
+            merge(first, second.spelledLike(first.labels()), output);
+        }
+        return ExitCode.DONE;
+    }
+
+    private String text(Agreement agreement) {
+        StringBuilder text = new StringBuilder("A         " + a + "\nB         " + b + "\nshared    "
+                + Figures.count(agreement.all().paragraphs(), "paragraph") + " in "
+                + Figures.count(agreement.articles(), "article") + "\n\n");
+        if (agreement.sure().paragraphs() < agreement.all().paragraphs()) {
+            text.append(line("both sure", agreement.sure()));
+        }
+        text.append(line("all", agreement.all()));
+        if (!agreement.differing().isEmpty()) {
+            text.append("\ndisagreements\n");
+        }
+        for (Agreement.Pair pair : agreement.differing()) {
+            text.append(
+                    pair.first().article().id() + ", paragraph " + pair.first().paragraph() + ": A "
+                            + described(pair.first()) + ", B " + described(pair.second()) + "\n    "
+                            + pair.first().text() + "\n");
+        }
+        return text.toString();
+    }
+
+    private static String line(String name, Agreement.Kappa kappa) {
+        String share = kappa.paragraphs() == 0
+                ? "no paragraphs"
+                : Figures.count(kappa.paragraphs(), "paragraph") + ", " + kappa.equal() + " with the same label";
+        String figure = kappa.value()
+                .map(value -> "; kappa " + ScoreTable.withInterval(value, kappa.interval())
+                        + (kappa.interval().isKnown() ? "" : " (too few articles for an interval)"))
+                .orElse("; kappa is undefined for a single label");
+        return String.format(Locale.ROOT, "%-10s", name) + share + figure + "\n";
+    }
+
+    private static String described(Example row) {
+        return row.label()
+                + (row.kind().isEmpty() ? "" : " (" + row.kind() + ")")
+                + (row.sure() == Sure.NO ? ", not sure" : "");
+    }
+
+    private void merge(Corpus first, Corpus second, Path to) throws IOException {
+        first.requireArticles();
+        second.requireArticles();
+        LabelFile file = LabelFile.open(to);
+        if (!file.rows().isEmpty()) {
+            throw new InputException(to.toString(), 0, "already contains labels", "a new file");
+        }
+        Map<String, List<Example>> merged = Example.byArticle(first.examples());
+        Example.byArticle(second.examples()).forEach((id, rows) -> merged.merge(id, rows, AgreeCommand::both));
+        file.put(merged.values());
+        console.out().write("\nwrote     " + to + ": " + Figures.count(merged.size(), "article") + "\n");
+    }
+
+    /** Merges two sets of labels for the same article. */
+    private static List<Example> both(List<Example> first, List<Example> second) {
+        List<Example> rows = new ArrayList<>();
+        for (int p = 0; p < first.size(); p++) {
+            Example one = first.get(p);
+            Example other = second.get(p);
+            Example kept = one.label().isEmpty() ? other : one;
+            Agreement.Pair pair = new Agreement.Pair(one, other);
+            boolean two = !one.label().isEmpty() && !other.label().isEmpty();
+            String kind = kept.kind();
+            if (two && pair.isEqual()) {
+                kind = pair.hasTwoKinds() ? "" : one.kind().isEmpty() ? other.kind() : one.kind();
+            }
+            Sure sure = two && !(pair.isEqual() && pair.isSure()) ? Sure.NO : kept.sure();
+            rows.add(one.labelled(kept.label(), kind, sure).at(one.site().isEmpty() ? other.site() : one.site()));
+        }
+        return rows;
+    }
+}

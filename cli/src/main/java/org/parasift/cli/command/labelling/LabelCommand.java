@@ -1,0 +1,153 @@
+package org.parasift.cli.command.labelling;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.label.ArticleSample;
+import org.parasift.cli.label.DesktopBrowser;
+import org.parasift.cli.label.LabelApi;
+import org.parasift.cli.label.LabelFile;
+import org.parasift.cli.label.LabelServer;
+import org.parasift.cli.label.Labelling;
+import org.parasift.cli.output.Figures;
+import org.parasift.io.Documents;
+import org.parasift.train.corpus.InputException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Serves the labelling page. */
+@Command(
+        name = "label",
+        header = "Opens a labelling page in your browser.",
+        description = "The model is fine-tuned as you label. Every label is saved"
+                + " immediately. Run the same command again to resume.",
+        footer = """
+
+                The most informative articles come first, and articles that the model was trained on come last. \
+                The adapt, train and evaluate commands read the label file. \
+                The page is reachable only from this machine. Press Ctrl-C to stop.
+
+                Examples:
+                  parasift label crawl/ -o mysite.csv
+                  parasift label crawl.jsonl.gz -o mysite.csv --any-subject
+                  parasift label crawl/ -o mysite.csv --no-browser --port 8123""")
+public final class LabelCommand extends BaseCommand {
+    private static final String CSV = ".csv";
+
+    @Mixin
+    private final InputOptions input = new InputOptions();
+
+    @Option(
+            names = {"-o", "--output"},
+            converter = OptionValues.LabelsPath.class,
+            required = true,
+            paramLabel = "LABELS.csv",
+            description = "Label file to create or continue. The adapted model is written next to it as LABELS.psm.")
+    private @Nullable Path output;
+
+    @Mixin
+    private final ModelOption model = new ModelOption();
+
+    @Option(
+            names = "--sample",
+            converter = OptionValues.Count.class,
+            paramLabel = "N",
+            description = "Load at most N articles, sampled at random (default: 500).")
+    private int sample = 500;
+
+    @Option(names = "--port", paramLabel = "N", description = "Port to listen on (default: any free port).")
+    private int port;
+
+    @Option(names = "--no-browser", description = "Print the address without opening a browser.")
+    private boolean noBrowser;
+
+    @Override
+    protected int run() throws IOException {
+        if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
+            throw new IOException(
+                    "this Java runtime lacks the jdk.httpserver module (use a JDK, or a runtime image that includes it)");
+        }
+        Path labels = Objects.requireNonNull(output);
+        Model read = model.readNews(console);
+        LabelFile file = LabelFile.open(labels);
+        Labelling labelling = new Labelling(file, articles());
+        if (labelling.size() == 0) {
+            throw new InputException(String.join(", ", input.names()), 0, "no article", "at least one");
+        }
+        if (labelling.replaced() > 0) {
+            console.complain("the text of " + Figures.count(labelling.replaced(), "article") + " differs from " + labels
+                    + "; showing the text that was labelled");
+        }
+        Path adapted = beside(labels);
+        try (LabelApi api = new LabelApi(
+                        labelling,
+                        ParagraphClassifier.of(read),
+                        labels,
+                        input.names(),
+                        adapted,
+                        result -> write(result, adapted, labels));
+                LabelServer server = LabelServer.start(api, port)) {
+            console.say("page      " + server.addressWithToken());
+            boolean opened = !noBrowser && console.isTalkOnTerminal() && DesktopBrowser.open(server.addressWithToken());
+            console.say("          " + (opened ? "opening your browser" : "open it in a browser on this machine")
+                    + "; the link works once; press Ctrl-C to stop");
+            api.await();
+            console.say("labels    " + api.summary());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+        return ExitCode.DONE;
+    }
+
+    private Collection<Labelling.Source> articles() throws IOException {
+        ArticleSample articles = new ArticleSample(sample);
+        try (Documents documents = input.open(console)) {
+            UnlabelledArticles.read(console, documents, input.strict(), articles::add);
+        }
+        if (articles.seen() > sample) {
+            console.say("articles  " + sample + " of " + Figures.grouped(articles.seen())
+                    + ", sampled at random (see --sample)");
+        }
+        return articles.sources();
+    }
+
+    /** Returns {@code mysite.psm} for {@code mysite.csv}. */
+    private static Path beside(Path labels) {
+        String name = labels.getFileName().toString();
+        String stem = name.endsWith(CSV) ? name.substring(0, name.length() - CSV.length()) : name;
+        return labels.resolveSibling(stem + ".psm");
+    }
+
+    /** Writes the model, overwriting only one that was trained from the same label file. */
+    private void write(Model result, Path to, Path labels) throws IOException {
+        if (Files.exists(to)) {
+            String made = "data.sha256." + labels.getFileName();
+            boolean own;
+            try {
+                own = ModelFile.read(to).manifest().containsKey(made);
+            } catch (ModelFormatException e) {
+                own = false;
+            }
+            if (!own) {
+                throw new IOException(
+                        to + ": already exists and was not trained from " + labels + "; rename or delete it");
+            }
+        }
+        ModelOption.write(console, result, to);
+    }
+}

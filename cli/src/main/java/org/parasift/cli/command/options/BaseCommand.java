@@ -1,0 +1,70 @@
+package org.parasift.cli.command.options;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.output.Console;
+import org.parasift.train.io.Suggestion;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** A command. Picocli sets its annotated fields from the options before calling it. */
+@Command(mixinStandardHelpOptions = true)
+@SuppressWarnings("NullAway.Init") // the fields are set before the command is used
+public abstract class BaseCommand implements Callable<Integer> {
+    public Console console;
+
+    public OverwriteGuard guard;
+
+    @Spec
+    public CommandSpec spec;
+
+    /** Sets the command's streams. */
+    public final BaseCommand on(Console streams) {
+        console = streams;
+        return this;
+    }
+
+    /** Runs the command and returns its {@link ExitCode}. */
+    protected abstract int run() throws IOException;
+
+    @Override
+    public final Integer call() throws IOException {
+        guard = checkFiles();
+        int code = run();
+        console.out().flush();
+        return code;
+    }
+
+    /** Checks that no output replaces an input. Commands with other output options override this. */
+    protected OverwriteGuard checkFiles() throws IOException {
+        Set<String> options = Set.of("--output", "--report", "--json");
+        return new OverwriteGuard(spec, options, OverwriteGuard.outputs(spec, options), false, false);
+    }
+
+    /** Fails with a usage error unless the condition holds. */
+    public final void check(boolean holds, String message) {
+        if (!holds) {
+            throw new ParameterException(spec.commandLine(), message);
+        }
+    }
+
+    /** Looks up a command by name; null selects the program itself. */
+    public final CommandSpec verb(@Nullable String name) {
+        Map<String, CommandLine> verbs = spec.root().subcommands();
+        CommandLine named = name == null ? spec.root().commandLine() : verbs.get(name);
+        if (named == null) {
+            String likely = Suggestion.question(Suggestion.of(String.valueOf(name), verbs.keySet()));
+            String all = String.join(", ", verbs.keySet());
+            throw new ParameterException(
+                    spec.commandLine(), "no command '" + name + "' (" + likely + "expected one of " + all + ")");
+        }
+        return named.getCommandSpec();
+    }
+}

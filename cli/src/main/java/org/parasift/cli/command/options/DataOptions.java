@@ -1,0 +1,87 @@
+package org.parasift.cli.command.options;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.ReadingOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.io.document.Format;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.CorpusOptions;
+import org.parasift.train.corpus.CorpusReader;
+import org.parasift.train.corpus.CsvColumns;
+import org.parasift.train.corpus.InputException;
+import picocli.CommandLine.Option;
+
+/** Options shared by the commands that read labelled data. */
+public final class DataOptions extends ReadingOptions {
+    private static final long serialVersionUID = 1;
+
+    /** The help text of a labelled-data parameter. */
+    public static final String DATA =
+            "Labelled data: a table, JSON, a fastText file, a Label Studio export, a folder with"
+                    + " labels.csv or one subfolder per label, or - for standard input.";
+
+    private static final Set<Format> LABELLED =
+            Set.of(Format.CSV, Format.TSV, Format.JSONL, Format.XLSX, Format.PARQUET);
+
+    @Option(
+            names = "--kind-column",
+            paramLabel = "NAME",
+            description = "Column with a finer class than the label (default: kind).")
+    private String kind = "kind";
+
+    @Option(
+            names = "--sure-column",
+            paramLabel = "NAME",
+            description = "Column with the label's certainty: yes, mixed or no (default: sure).")
+    private String sure = "sure";
+
+    @Option(
+            names = "--site-column",
+            paramLabel = "NAME",
+            description = "Column with the article's site (default: site).")
+    private String site = "site";
+
+    @Option(
+            names = "--na-is-label",
+            description = "Treat NA, NaN, null and similar values as labels instead of missing.")
+    private boolean naIsLabel;
+
+    public CsvColumns columns() {
+        return new CsvColumns(article(), paragraph(), label, text, kind, sure, site);
+    }
+
+    /** Reads a file, a folder, or standard input. */
+    public Corpus read(Console console, @Nullable Path data) throws IOException {
+        Objects.requireNonNull(data, "picocli requires the parameter");
+        Optional<Format> format = from();
+        if (format.isPresent() && !LABELLED.contains(format.get())) {
+            throw new InputException(
+                    data.toString(),
+                    0,
+                    "--from " + format.get(),
+                    "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText");
+        }
+        CorpusOptions options = new CorpusOptions(
+                columns(),
+                encoding(),
+                lenient(),
+                strict(),
+                format.map(Format.JSONL::equals),
+                naIsLabel,
+                largestRecord,
+                HtmlText::ofValue);
+        Corpus corpus = OptionValues.isDash(data)
+                ? CorpusReader.read(console.in(), "standard input", options)
+                : CorpusReader.read(data, options);
+        console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
+        console.tell(corpus.notices(), corpus.replaced());
+        return corpus;
+    }
+}

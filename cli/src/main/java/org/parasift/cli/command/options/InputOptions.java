@@ -1,0 +1,71 @@
+package org.parasift.cli.command.options;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.cli.command.ArticleOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.read.LineBatches;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Options of commands that read articles from local files or standard input. */
+public final class InputOptions extends ArticleOptions {
+    private static final long serialVersionUID = 1;
+
+    @Parameters(
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "Files, folders, or - for standard input. Compressed files are accepted.")
+    private String[] names = {};
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Number of threads; does not affect the output (default: 1).")
+    private int threads = 1;
+
+    @Option(
+            names = "--largest-ratio",
+            paramLabel = "N",
+            description = "Reject files that decompress to more than N times their size (default: 200).")
+    private int largestRatio = ReadOptions.DEFAULT.largestRatio();
+
+    /** Whether the output format can pass a row without text through. */
+    public boolean emptyRows;
+
+    @Override
+    public ReadOptions readOptions() {
+        return super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
+    }
+
+    /** Returns the number of threads, at least 1. */
+    public int threads() {
+        return Math.max(1, threads);
+    }
+
+    /** Returns the files and folders as the user named them. */
+    public List<String> names() {
+        return List.of(names);
+    }
+
+    /** Describes the inputs and options, which must match to resume a run. */
+    public String text() {
+        return names() + " " + readOptions();
+    }
+
+    public Documents open(Console console) throws IOException {
+        return Documents.open(names(), readOptions(), console.in());
+    }
+
+    public boolean isLines() {
+        return from().equals(Optional.of(Format.LINES));
+    }
+
+    public LineBatches openLines(Console console) {
+        return new LineBatches(names(), readOptions(), console.in());
+    }
+}

@@ -1,0 +1,68 @@
+package org.parasift.cli.command.options;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.ShellWords;
+import org.parasift.train.io.AtomicFile;
+import org.parasift.train.report.Report;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** The option that writes an HTML report. */
+public final class ReportOption {
+    @Option(
+            names = "--report",
+            converter = OptionValues.ReportPath.class,
+            paramLabel = "FILE.html",
+            description =
+                    "Write a self-contained HTML report, which quotes the input text. With -, it goes to standard output and any scores go to standard error.")
+    private @Nullable Path file;
+
+    public boolean isWanted() {
+        return file != null;
+    }
+
+    /** Returns whether the report goes to standard output. */
+    public boolean instead() {
+        return OptionValues.isDash(file);
+    }
+
+    /** Writes the report and prints its name. */
+    public void write(Console console, Report report) throws IOException {
+        write(console, report.html());
+    }
+
+    public void write(Console console, String html) throws IOException {
+        if (instead()) {
+            console.out().write(html);
+            console.out().flush();
+        } else if (file != null) {
+            AtomicFile.write(file, html);
+            console.say("report    " + file);
+        }
+    }
+
+    /** Returns the command line in shell syntax, without machine-specific folders. */
+    public static String command(CommandSpec verb) {
+        List<String> words = new ArrayList<>(List.of("parasift"));
+        verb.root().commandLine().getParseResult().originalArgs().forEach(word -> words.add(withoutFolders(word)));
+        return ShellWords.line(words);
+    }
+
+    /** Makes an absolute path, or one in an option value, relative to the working directory; other paths become file names. */
+    private static String withoutFolders(String word) {
+        int value = word.startsWith("--") ? word.indexOf('=') + 1 : 0;
+        if (!word.startsWith("/", value)) {
+            return word;
+        }
+        Path here = Path.of("").toAbsolutePath();
+        Path path = Path.of(word.substring(value));
+        Path shown = path.startsWith(here) ? here.relativize(path) : path.getFileName();
+        return word.substring(0, value) + (shown == null ? path : shown);
+    }
+}

@@ -1,0 +1,113 @@
+package org.parasift.cli.command.options;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.RecordOutput;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** The option that names the output file. */
+public class SingleOutputOption {
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description =
+                    "Output file, created when the run completes (default: standard output). Given a folder such as"
+                            + " out/, the file is named after the command.")
+    private @Nullable String output;
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec verb;
+
+    public interface Body {
+        void write(RecordOutput out) throws IOException;
+    }
+
+    public boolean toFile() {
+        return file().isPresent();
+    }
+
+    /** The file, if one was named. */
+    public Optional<Path> file() {
+        return file(output, Objects.requireNonNull(verb));
+    }
+
+    /** Resolves a value of this option: a folder gets a file named after the command. */
+    public static Optional<Path> file(@Nullable String output, CommandSpec verb) {
+        if (output == null || output.equals("-")) {
+            return Optional.empty();
+        }
+        Path path = Path.of(output);
+        return Optional.of(OptionValues.isFolder(output) ? path.resolve(name(verb)) : path);
+    }
+
+    /** Returns the format that the output name selects, unless {@code --to} was given. */
+    public <F extends Enum<F>> F format(F chosen, List<F> bySuffix) {
+        if (Objects.requireNonNull(verb).commandLine().getParseResult().hasMatchedOption("--to")) {
+            return chosen;
+        }
+        String name = file().map(Path::toString).orElse("").toUpperCase(Locale.ROOT);
+        if (name.matches(".*\\.(XLS[XM]?|ODS|PARQUET)")) {
+            throw new ParameterException(
+                    verb.commandLine(),
+                    output + ": " + verb.name() + " cannot write this format; use a name that ends in .csv or .jsonl");
+        }
+        return bySuffix.stream()
+                .filter(format -> name.endsWith("." + format.name()))
+                .findFirst()
+                .orElse(chosen);
+    }
+
+    private Optional<Path> folder() {
+        return output != null && OptionValues.isFolder(output) ? file().map(Path::getParent) : Optional.empty();
+    }
+
+    /** Returns the output folder, if one was named, for a command that writes several files. */
+    public Optional<Path> takeFolder() {
+        Optional<Path> folder = folder();
+        output = folder.isPresent() ? null : output;
+        return folder;
+    }
+
+    /** Returns the default file name in a folder, such as {@code classify.csv}. */
+    private static String name(CommandSpec verb) {
+        OptionSpec form = verb.findOption("--to");
+        Object value = form == null ? "" : form.getValue();
+        String to = value.toString().toLowerCase(Locale.ROOT);
+        return verb.name() + "." + (List.of("csv", "tsv", "jsonl").contains(to) ? to : "txt");
+    }
+
+    /** Creates the output folder if one was named. */
+    void makeFolder() throws IOException {
+        Optional<Path> folder = folder();
+        if (folder.isPresent()) {
+            Files.createDirectories(folder.get());
+        }
+    }
+
+    /** Runs, and completes the file if there is one. */
+    public void write(Console console, Body body) throws IOException {
+        makeFolder();
+        Optional<Path> named = file();
+        if (named.isEmpty()) {
+            body.write(console.out());
+            return;
+        }
+        try (OutputFiles file = OutputFiles.open(List.of(named.get()), false, "")) {
+            body.write(file.out(0));
+            file.complete();
+        }
+    }
+}

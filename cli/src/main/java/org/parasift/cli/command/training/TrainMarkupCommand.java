@@ -1,0 +1,70 @@
+package org.parasift.cli.command.training;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.parasift.classify.MarkupModel;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.train.corpus.Hashes;
+import org.parasift.train.io.AtomicFile;
+import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.markup.MarkupTraining;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Trains a markup model. */
+@Command(
+        name = "train-markup",
+        header = "Trains a model for web pages from HTML with known article text.",
+        footer = """
+
+                Each input line is a JSON object with the fields html (the page), body (its article text) and site. The optional field extras lists headlines, standfirsts and captions that body omits; they are not trained as spam. Use the result with --markup-model.
+
+                Examples:
+                  parasift train-markup pages.jsonl -o markup.psm""")
+public final class TrainMarkupCommand extends BaseCommand {
+    @Parameters(paramLabel = "FILE", arity = "1..*", description = "JSONL files of pages, optionally compressed.")
+    private List<Path> files = List.of();
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Model file to write (default: markup.psm).")
+    private Path output = Path.of("markup.psm");
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
+
+    @Override
+    protected int run() throws IOException {
+        List<LabelledPage> pages = new ArrayList<>();
+        Map<String, String> manifest = new TreeMap<>();
+        for (Path file : files) {
+            pages.addAll(LabelledPage.read(file));
+            manifest.put("sha256 " + file.getFileName(), Hashes.sha256(Files.readAllBytes(file)));
+        }
+        console.say("read      " + pages.size() + " pages");
+        MarkupModel model = new MarkupTraining(pages, seed).fit(page -> true, manifest);
+        int used = Integer.parseInt(model.manifest().getOrDefault("pages", "0"));
+        if (used < pages.size()) {
+            console.complain("skipped " + (pages.size() - used) + " pages that show less than half of their body");
+        }
+        if (OptionValues.isDash(output)) {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            model.write(bytes);
+            console.out().write(bytes.toByteArray());
+        } else {
+            AtomicFile.writeToDisk(output, model::write);
+            console.say("wrote     " + output);
+        }
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,171 @@
+package org.parasift.cli;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+
+import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.library.GeneralCodingRules;
+import org.parasift.cli.command.Verbs;
+
+/** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
+@AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
+class ArchitectureTest {
+    private static final String[] IO = {"org.parasift.io..", "org.parasift.train.io.."};
+    private static final String[] BUILT_IN_TRAINERS = {
+        "org.parasift.train.news..", "org.parasift.train.markup..", "org.parasift.train.topic.."
+    };
+    private static final String[] SHIPPED = {
+        "org.parasift.text..", "org.parasift.token..", "org.parasift.features..", "org.parasift.classify.."
+    };
+
+    @ArchTest
+    static final ArchRule layersDependDownwardsOnly = layeredArchitecture()
+            .consideringOnlyDependenciesInLayers()
+            .layer("text")
+            .definedBy("org.parasift.text..")
+            .layer("token")
+            .definedBy("org.parasift.token..")
+            .layer("features")
+            .definedBy("org.parasift.features..")
+            .layer("classify")
+            .definedBy("org.parasift.classify..")
+            .layer("io")
+            .definedBy(IO)
+            .layer("train")
+            .definedBy(resideInAPackage("org.parasift.train..").and(not(resideInAnyPackage(IO))))
+            .layer("cli")
+            .definedBy("org.parasift.cli..")
+            .whereLayer("cli")
+            .mayNotBeAccessedByAnyLayer()
+            .whereLayer("train")
+            .mayOnlyBeAccessedByLayers("cli")
+            .whereLayer("io")
+            .mayOnlyBeAccessedByLayers("train", "cli")
+            .whereLayer("classify")
+            .mayOnlyBeAccessedByLayers("io", "train", "cli")
+            .whereLayer("features")
+            .mayOnlyBeAccessedByLayers("classify", "train", "cli")
+            .whereLayer("token")
+            .mayOnlyBeAccessedByLayers("features", "classify", "train", "cli");
+
+    /** {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. */
+    @ArchTest
+    static final ArchRule packagesHaveNoCycles = slices().matching("org.parasift.(**)")
+            .should()
+            .beFreeOfCycles()
+            .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"));
+
+    @ArchTest
+    static final ArchRule generalTrainingDoesNotDependOnTheBuiltInModelTrainers = noClasses()
+            .that()
+            .resideInAPackage("org.parasift.train..")
+            .and()
+            .resideOutsideOfPackages(BUILT_IN_TRAINERS)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(BUILT_IN_TRAINERS);
+
+    @ArchTest
+    static final ArchRule inferenceHasNoDependencies = classes()
+            .that()
+            .resideInAnyPackage(SHIPPED)
+            .should()
+            .onlyDependOnClassesThat()
+            .resideInAnyPackage(
+                    "java..",
+                    "org.parasift.text..",
+                    "org.parasift.token..",
+                    "org.parasift.features..",
+                    "org.parasift.classify..",
+                    "org.jspecify.annotations..");
+
+    @ArchTest
+    static final ArchRule inferenceUsesOnlyJavaBase = noClasses()
+            .that()
+            .resideInAnyPackage(SHIPPED)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.sql..", "java.util.logging..", "java.net.http..", "java.awt..", "java.beans..");
+
+    /**
+     * {@code Math.exp} and its like may differ by machine in the last digit. {@code ArticleScorer} rounds so that this makes no
+     * difference, which its test checks.
+     */
+    @ArchTest
+    static final ArchRule inferenceUsesStrictMath = noClasses()
+            .that()
+            .resideInAnyPackage(SHIPPED)
+            .and(not(simpleName("ArticleScorer")))
+            .should()
+            .callMethodWhere(target(owner(type(Math.class)))
+                    .and(target(nameMatching("exp|expm1|log|log1p|log10|pow|tanh|sinh|cosh|sin|cos|tan|cbrt|hypot"))));
+
+    @ArchTest
+    static final ArchRule trainersLiveInTrainFitOnly = noClasses()
+            .that()
+            .resideOutsideOfPackages(
+                    "org.parasift.train.fit..", "org.parasift.train.tribuo..", "org.parasift.train.finetune..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage(
+                    "org.tribuo..", "com.oracle.labs..", "de.bwaldvogel.liblinear..", "ml.dmlc.xgboost4j..");
+
+    @ArchTest
+    static final ArchRule formatLibrariesLiveInIoOnly = noClasses()
+            .that()
+            .resideOutsideOfPackages(IO)
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("org.apache.commons.csv..", "org.jsoup..");
+
+    @ArchTest
+    static final ArchRule picocliLivesInCliOnly = noClasses()
+            .that()
+            .resideOutsideOfPackage("org.parasift.cli..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("picocli..");
+
+    @ArchTest
+    static final ArchRule tokenizingUsesNeitherRegexNorStreams = noClasses()
+            .that()
+            .resideInAPackage("org.parasift.token..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("java.util.regex..", "java.util.stream..");
+
+    @ArchTest
+    static final ArchRule onlyTheProgramPrints = noClasses()
+            .that()
+            .resideOutsideOfPackage("org.parasift.cli..")
+            .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS);
+
+    @ArchTest
+    static final ArchRule onlyMainExits = noClasses()
+            .that()
+            .areNotAssignableTo(Main.class)
+            .should()
+            .callMethod(System.class, "exit", int.class)
+            .orShould()
+            .callMethod(Runtime.class, "halt", int.class);
+
+    @ArchTest
+    static final ArchRule nothingIsReadByJavaSerialization = noClasses()
+            .should()
+            .dependOnClassesThat(
+                    describe("ObjectInputStream", type -> type.isAssignableTo(java.io.ObjectInputStream.class)));
+}

@@ -1,0 +1,190 @@
+package org.parasift.spark;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructField;
+import org.apache.spark.sql.types.StructType;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Outcome;
+import org.parasift.classify.PageMetadata;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Topic;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.WebPage;
+import org.parasift.io.ArticleIO;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.HtmlText;
+import org.parasift.io.internal.write.Decimals;
+
+/** Classifies articles as the command line does and converts the result to column values. Owned by one task. */
+final class RowClassifier {
+    /** The size limit of a record in bytes, or of a text in characters. Each executor core may hold one. */
+    static final int LARGEST = 64 << 20;
+
+    /** One row per paragraph, with UTF-16 offsets into the article's text; {@code end} is exclusive. */
+    static final DataType PARAGRAPHS = DataTypes.createArrayType(
+            DataTypes.createStructType(new StructField[] {
+                column("index", DataTypes.IntegerType),
+                column("start", DataTypes.IntegerType),
+                column("end", DataTypes.IntegerType),
+                column("label", DataTypes.StringType),
+                column("probability", DataTypes.DoubleType),
+                column("decision", DataTypes.StringType)
+            }),
+            false);
+
+    /** The columns that {@link #judge} and {@link #failed} fill. */
+    static final StructType COLUMNS = new StructType()
+            .add("paragraphs", PARAGRAPHS)
+            .add("cleaned", DataTypes.StringType)
+            .add("removed", DataTypes.IntegerType)
+            .add("outcome", DataTypes.StringType)
+            .add("status", DataTypes.StringType)
+            .add("reason", DataTypes.StringType)
+            .add("topic", DataTypes.StringType)
+            .add("topic_probability", DataTypes.DoubleType)
+            .add("title", DataTypes.StringType)
+            .add("author", DataTypes.StringType)
+            .add("published", DataTypes.StringType)
+            .add("language", DataTypes.StringType)
+            .add("url", DataTypes.StringType);
+
+    private static final String PREFIX = "parasift_";
+
+    private final ArticleCleaner cleaner;
+
+    RowClassifier(ParagraphClassifier classifier) {
+        this.cleaner = ArticleCleaner.of(classifier);
+    }
+
+    private static StructField column(String name, DataType type) {
+        return DataTypes.createStructField(name, type, false);
+    }
+
+    /** Returns the output schema: id, text, the other input columns, then the results. */
+    static StructType besides(StructType others) {
+        Set<String> taken = Arrays.stream(others.fieldNames())
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        StructType all = new StructType()
+                .add(free("id", taken), DataTypes.StringType)
+                .add(free("text", taken), DataTypes.StringType);
+        for (StructField other : others.fields()) {
+            all = all.add(other);
+        }
+        for (StructField verdict : COLUMNS.fields()) {
+            all = all.add(free(verdict.name(), taken), verdict.dataType());
+        }
+        return all;
+    }
+
+    /** Returns whether an input column is replaced by the output column with the same name and value. */
+    static boolean replaces(ReadOptions how, String column) {
+        return (column.equals("id") && how.id().equals(column))
+                || (column.equals("text") && how.text().equals(column));
+    }
+
+    private static String free(String name, Set<String> taken) {
+        return taken.contains(name) ? PREFIX + name : name;
+    }
+
+    /** Returns the values of {@link #COLUMNS} for a record; the site and title may come from outside its origin. */
+    Object[] judge(Document.Text document, Supplier<String> site, Supplier<String> title) {
+        Optional<WebPage> page = document.origin().page();
+        ArticleCleaner own = cleaner.forSite(site).withTitle(title);
+        return values(
+                own.with(classifier -> page.map(classifier::forPage).orElse(classifier))
+                        .clean(document.article()),
+                page);
+    }
+
+    private static Object[] values(CleanedArticle result, Optional<WebPage> page) {
+        Map<String, String> declared =
+                page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
+        OptionalDouble geopolitics = result.topic().orElse(Topic.NOT_CHECKED).probability();
+        return new Object[] {
+            rows(result.verdicts()),
+            result.text(),
+            result.removedCount(),
+            result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
+            "ok",
+            null,
+            result.topic().map(topic -> topic.status().field()).orElse(null),
+            geopolitics.isPresent() ? Double.valueOf(Decimals.probability(geopolitics.getAsDouble())) : null,
+            declared.get("title"),
+            declared.get("author"),
+            declared.get("published"),
+            declared.get("language"),
+            declared.get("url")
+        };
+    }
+
+    /** Returns the values of {@link #COLUMNS} for the value of a column. */
+    Object[] judge(@Nullable String text) {
+        if (text == null) {
+            return failed("no text");
+        }
+        if (text.length() > LARGEST) {
+            return failed(tooLong(text));
+        }
+        Optional<WebPage> page = page(text);
+        CleanedArticle result = clean(text, page);
+        return result.verdicts().isEmpty()
+                ? failed("no paragraph (expected a line that is not blank)")
+                : values(result, page);
+    }
+
+    private static Optional<WebPage> page(String value) {
+        return HtmlText.isPage(value) ? Optional.of(ArticleIO.fromHtml(value)) : Optional.empty();
+    }
+
+    private CleanedArticle clean(String value, Optional<WebPage> page) {
+        return page.map(cleaner::clean).orElseGet(() -> cleaner.clean(ArticleIO.fromValue(value)));
+    }
+
+    /** Describes a text that exceeds {@link #LARGEST}. */
+    static String tooLong(String text) {
+        return "a text of " + text.length() + " chars (expected at most " + LARGEST + ")";
+    }
+
+    /** Returns the values of {@link #COLUMNS} for a record that cannot be processed. */
+    static Object[] failed(String reason) {
+        return Arrays.copyOf(new Object[] {null, null, null, null, "error", reason}, COLUMNS.length());
+    }
+
+    /** Returns the value of {@link #PARAGRAPHS}. */
+    Row[] paragraphs(String value) {
+        return rows(clean(value, page(value)).verdicts());
+    }
+
+    /** Returns the text without the dropped paragraphs. */
+    String cleaned(String value) {
+        return clean(value, page(value)).text();
+    }
+
+    private static Row[] rows(List<Verdict> verdicts) {
+        return verdicts.stream()
+                .map(verdict -> RowFactory.create(
+                        verdict.paragraph().index(),
+                        verdict.paragraph().start(),
+                        verdict.paragraph().end(),
+                        verdict.label(),
+                        Double.parseDouble(Decimals.probability(verdict.probability())),
+                        verdict.decision().toString()))
+                .toArray(Row[]::new);
+    }
+}
