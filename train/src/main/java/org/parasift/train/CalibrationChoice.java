@@ -30,12 +30,12 @@ import org.parasift.train.fit.PlattScaling;
 record CalibrationChoice(
         CalibrationMethod method, Calibration calibration, List<List<Prediction>> folds, String reason) {
     /** A slope is unreliable with fewer rows on either side of a label. */
-    private static final int FEWEST_FOR_PLATT = 20;
+    private static final int MIN_ROWS_FOR_PLATT = 20;
 
     /** Below a thousand rows isotonic regression overfits: Niculescu-Mizil and Caruana, Predicting good probabilities (2005). */
     private static final int ROWS_FOR_ISOTONIC = 1000;
 
-    private static final int FEWEST_FOR_ISOTONIC = 100;
+    private static final int MIN_ROWS_FOR_ISOTONIC = 100;
 
     /** Probabilities are clipped to this distance from 0 and 1 before taking logarithms. */
     private static final double CERTAIN = 1e-9;
@@ -59,10 +59,10 @@ record CalibrationChoice(
         }
         List<Prediction> all = join(heldOut, -1);
         long fewest = fewest(all, labels);
-        if (constant || heldOut.size() < 2 || fewest < FEWEST_FOR_PLATT) {
+        if (constant || heldOut.size() < 2 || fewest < MIN_ROWS_FOR_PLATT) {
             return none(heldOut, "too few rows to fit a calibration");
         }
-        boolean many = all.size() >= ROWS_FOR_ISOTONIC && fewest >= FEWEST_FOR_ISOTONIC;
+        boolean many = all.size() >= ROWS_FOR_ISOTONIC && fewest >= MIN_ROWS_FOR_ISOTONIC;
         Map<CalibrationMethod, List<List<Prediction>>> tried = new LinkedHashMap<>();
         if (wanted == CalibrationMethod.AUTO) {
             tried.put(CalibrationMethod.NONE, heldOut);
@@ -94,12 +94,17 @@ record CalibrationChoice(
         return new CalibrationChoice(CalibrationMethod.NONE, Calibration.NONE, heldOut, reason);
     }
 
+    /** Returns the calibrated predictions of all folds. */
+    List<Prediction> predictions() {
+        return join(folds, -1);
+    }
+
     /** Describes the method and the reason in one line. */
     String text() {
         return method.text() + ": " + reason;
     }
 
-    /** The least number of rows with a label or without it. */
+    /** Returns the smallest number of rows with or without any one label. */
     private static long fewest(List<Prediction> rows, List<String> labels) {
         Map<String, Long> counts =
                 rows.stream().collect(Collectors.groupingBy(row -> row.example().label(), Collectors.counting()));
@@ -115,18 +120,18 @@ record CalibrationChoice(
             List<List<Prediction>> folds, List<String> labels, CalibrationMethod method) {
         List<List<Prediction>> corrected = new ArrayList<>();
         for (int fold = 0; fold < folds.size(); fold++) {
-            Optional<Calibration> taught = fit(join(folds, fold), labels, method);
-            if (taught.isEmpty()) {
+            Optional<Calibration> fitted = fit(join(folds, fold), labels, method);
+            if (fitted.isEmpty()) {
                 return Optional.empty();
             }
             corrected.add(folds.get(fold).stream()
-                    .map(row -> corrected(row, labels, taught.get()))
+                    .map(row -> corrected(row, labels, fitted.get()))
                     .toList());
         }
         return Optional.of(corrected);
     }
 
-    /** All rows but those of one fold. */
+    /** Concatenates all folds but one. */
     private static List<Prediction> join(List<List<Prediction>> folds, int without) {
         return IntStream.range(0, folds.size())
                 .filter(fold -> fold != without)
@@ -183,10 +188,7 @@ record CalibrationChoice(
         for (int i = 1; i < probabilities.length; i++) {
             best = probabilities[i] > probabilities[best] ? i : best;
         }
-        return new Prediction(
-                row.example(),
-                labels.get(best),
-                Arrays.stream(probabilities).boxed().toList());
+        return row.with(labels.get(best), Arrays.stream(probabilities).boxed().toList());
     }
 
     private static double logLoss(List<List<Prediction>> folds, List<String> labels) {

@@ -54,14 +54,14 @@ public record Choice(List<Tried> tried, Candidate best) {
         @Nullable ExtractedRows rows = null;
         for (Candidate candidate : candidates) {
             progress.step("trying " + (tried.size() + 1) + " of " + candidates.size(), tried.size(), candidates.size());
-            FeatureRecipe recipe = candidate.recipe().orElseGet(() -> TrainRun.usualRecipe(corpus.plain()));
+            FeatureRecipe recipe = settings.with(candidate).recipeFor(corpus);
             if (rows == null || !rows.recipe().equals(recipe)) {
                 rows = new ExtractedRows(corpus.counted(), recipe);
             }
             List<Prediction> predictions = settings
                     .with(candidate)
-                    .outOfFold(split, corpus.labels(), rows)
-                    .heldOut(fold -> {}, progress::fold)
+                    .training(corpus, split, rows)
+                    .heldOut(fold -> {}, fold -> progress.fold(fold.model(), fold.predictions()))
                     .stream()
                     .flatMap(List::stream)
                     .toList();
@@ -85,7 +85,7 @@ public record Choice(List<Tried> tried, Candidate best) {
         }
     }
 
-    /** One line for each candidate, its scores first. */
+    /** Describes each candidate in one line that starts with its scores. */
     public List<String> lines() {
         return tried.stream()
                 .map(one -> String.format(

@@ -14,12 +14,13 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
-import org.parasift.train.OutOfFold.HeldOut;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
+import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
@@ -103,17 +104,17 @@ public final class FineTuneRun {
         if (!supports(corpus)) {
             throw new IllegalArgumentException("fine-tuning requires articles labelled " + LABELS);
         }
-        TrainRun.refuseFolder(settings.output());
+        TrainingOutput.requireFile(settings.output());
         progress.step("fine-tuning", 0, 4);
         return new FineTuneRun(corpus, settings, base).run(progress);
     }
 
     private Result run(TrainRun.Progress progress) throws IOException {
         progress.step("training from scratch", 0, 4);
-        List<HeldOut> scratchFolds = new ArrayList<>();
-        TrainRun.Trained scratch = TrainRun.train(corpus, settings, Optional.empty(), collecting(scratchFolds));
+        List<Fold> scratchFolds = new ArrayList<>();
+        TrainedModel scratch = TrainRun.train(corpus, settings, Optional.empty(), collecting(scratchFolds));
         progress.step("cross-validating the fine-tuned model", 1, 4);
-        List<HeldOut> tunedFolds = crossValidate(scratch.split());
+        List<Fold> tunedFolds = crossValidate(scratch.split());
         progress.step("cross-validating by site", 2, 4);
         Scored heldOut = scored(scratch.predictions(), tunedFolds);
         Optional<Scored> bySite = TrainRun.siteSplit(corpus, settings)
@@ -122,7 +123,7 @@ public final class FineTuneRun {
         Optional<String> forScratch = reasonForScratch(heldOut, bySite);
 
         progress.step("writing", 3, 4);
-        TrainRun.Trained chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
+        TrainedModel chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
         (forScratch.isPresent() ? scratchFolds : tunedFolds)
                 .forEach(fold ->
                         progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold)));
@@ -136,7 +137,7 @@ public final class FineTuneRun {
     }
 
     /** Adds the comparison. If the fine-tuned model has no held-out scores, those of the model from scratch replace them. */
-    private void completeMetrics(ObjectNode json, TrainRun.Trained scratch, ModelSelection selection) {
+    private void completeMetrics(ObjectNode json, TrainedModel scratch, ModelSelection selection) {
         if (allKnown) {
             json.remove("decisions");
             json.setAll(scratch.evaluation().toJson());
@@ -147,29 +148,22 @@ public final class FineTuneRun {
         selection.writeTo(json.putObject("selection"));
     }
 
-    private static TrainRun.Progress collecting(List<HeldOut> folds) {
+    private static TrainRun.Progress collecting(List<Fold> folds) {
         return new TrainRun.Progress() {
             @Override
             public void step(String what, int done, int of) {}
 
             @Override
             public void fold(Optional<Model> model, List<Prediction> predictions) {
-                folds.add(new HeldOut(model, predictions));
+                folds.add(new Fold(model, predictions));
             }
         };
     }
 
-    private List<HeldOut> crossValidate(Split split) {
-        return OutOfFold.inPairs(split.folds(), fold -> {
-            Model model = tuner.fit(split.train(fold)).with(tuned.policy());
-            return new HeldOut(Optional.of(model), decided(model, split.test(fold)));
-        });
-    }
-
-    private static List<Prediction> decided(Model model, List<Example> rows) {
-        return Evaluation.predictions(ParagraphClassifier.of(model), LABELS, rows).stream()
-                .map(row -> row.decided(LABELS, model.policy()))
-                .toList();
+    private List<Fold> crossValidate(Split split) {
+        return CrossValidator.DEFAULT.map(
+                split.folds(),
+                fold -> Fold.decided(tuner.fit(split.train(fold)).with(tuned.policy()), LABELS, split.test(fold)));
     }
 
     /**
@@ -178,7 +172,7 @@ public final class FineTuneRun {
      */
     private record Scored(List<Prediction> scratch, List<Prediction> tuned) {}
 
-    private Scored scored(List<Prediction> scratch, List<HeldOut> tuned) {
+    private Scored scored(List<Prediction> scratch, List<Fold> tuned) {
         return new Scored(
                 allKnown ? scratch : unseen(scratch),
                 unseen(tuned.stream()
@@ -194,7 +188,7 @@ public final class FineTuneRun {
     }
 
     /** Returns the predictions that the evaluation covers: as in {@link Evaluation}, all of them if no article is new. */
-    private List<Prediction> scorable(HeldOut fold) {
+    private List<Prediction> scorable(Fold fold) {
         return allKnown ? fold.predictions() : unseen(fold.predictions());
     }
 
@@ -233,7 +227,7 @@ public final class FineTuneRun {
         return rows.isEmpty() ? Optional.empty() : Decisions.of(LABELS, rows, policy);
     }
 
-    private TrainRun.Trained fineTuned(TrainRun.Trained scratch, List<HeldOut> folds) {
+    private TrainedModel fineTuned(TrainedModel scratch, List<Fold> folds) {
         List<Prediction> predictions =
                 folds.stream().flatMap(fold -> scorable(fold).stream()).toList();
         Model model = tuned;
@@ -248,14 +242,14 @@ public final class FineTuneRun {
         manifest.putIfAbsent("scores.heldOut", "none: all articles trained the base model");
         manifest.put("base", base.name());
         manifest.put("calibration", "that of the base model");
-        List<String> warnings = new ArrayList<>(TrainRun.dataWarnings(corpus));
+        List<String> warnings = new ArrayList<>(TrainedModel.dataWarnings(corpus));
         if (scratch.split().folds() < 2) {
             warnings.add("all articles form one group, so the scores are those of the model before fine-tuning.");
         }
         if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
             warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
         }
-        return new TrainRun.Trained(scratch.split(), evaluation, predictions, model.withManifest(manifest), warnings);
+        return new TrainedModel(scratch.split(), evaluation, predictions, model.withManifest(manifest), warnings);
     }
 
     private List<ModelSelection.Candidate> candidates(
@@ -278,7 +272,7 @@ public final class FineTuneRun {
         }
         List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
         unchanged.forEach((name, model) -> {
-            Optional<Decisions> counts = decisions(decided(model, rows), model.policy());
+            Optional<Decisions> counts = decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
             candidates.add(new ModelSelection.Candidate(name, false, counts, bySite.flatMap(any -> counts)));
         });
         return candidates;

@@ -2,17 +2,13 @@ package org.parasift.train;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.features.FeatureRecipe;
@@ -28,10 +24,7 @@ import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.ExtractedRows;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.io.AtomicFile;
-import org.parasift.train.io.JsonWriter;
 
 /**
  * Trains a linear model from scratch: reads labelled data, cross-validates, fits on all rows, and writes the model with its
@@ -42,11 +35,6 @@ import org.parasift.train.io.JsonWriter;
 public final class TrainRun {
     /** The manifest key for the number of single texts with several lines; absent if that is less than a tenth of them. */
     public static final String SEVERAL_LINES = TrainingManifest.SEVERAL_LINES;
-
-    private static final String SUFFIX = ".psm";
-
-    /** With fewer rows, a warning says that the scores are unreliable. */
-    private static final int ENOUGH_ROWS = 1000;
 
     private TrainRun() {}
 
@@ -137,8 +125,13 @@ public final class TrainRun {
             return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);
         }
 
-        OutOfFold outOfFold(Split split, List<String> labels, ExtractedRows rows) {
-            return new OutOfFold(split, labels, rows, trainer, seed, mostFeatures);
+        /** Returns the recipe, or the default for the data. */
+        FeatureRecipe recipeFor(Corpus corpus) {
+            return recipe.orElseGet(() -> usualRecipe(corpus.plain()));
+        }
+
+        LinearTraining training(Corpus corpus, Split split, ExtractedRows rows) {
+            return new LinearTraining(corpus, split, rows, trainer, seed, mostFeatures, calibration);
         }
     }
 
@@ -226,14 +219,8 @@ public final class TrainRun {
      */
     public static Result run(Settings settings, Progress progress) throws IOException {
         progress.step("reading", 0, 1);
-        refuseFolder(settings.output());
+        TrainingOutput.requireFile(settings.output());
         return run(CorpusReader.read(settings.data(), settings.columns(), settings.lenient()), settings, progress);
-    }
-
-    static void refuseFolder(Path output) {
-        if (Files.isDirectory(output)) {
-            throw new InputException(output.toString(), 0, "a folder", "a file to write the model to");
-        }
     }
 
     /**
@@ -261,9 +248,9 @@ public final class TrainRun {
      */
     public static Result run(Corpus data, Settings settings, Optional<Choice> choice, Progress progress)
             throws IOException {
-        refuseFolder(settings.output());
+        TrainingOutput.requireFile(settings.output());
         Corpus corpus = data.trainable();
-        Trained trained = train(corpus, settings, choice, progress);
+        TrainedModel trained = train(corpus, settings, choice, progress);
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
         Result result = write(
@@ -272,53 +259,22 @@ public final class TrainRun {
         return result;
     }
 
-    /** Holds a model and its cross-validation before anything is written. */
-    record Trained(
-            Split split, Evaluation evaluation, List<Prediction> predictions, Model model, List<String> warnings) {
-        Trained warned(List<String> first) {
-            List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
-            return new Trained(split, evaluation, predictions, model, all);
-        }
-    }
-
-    static Trained train(Corpus corpus, Settings settings, Optional<Choice> choice, Progress progress) {
-        FeatureRecipe recipe = settings.recipe().orElseGet(() -> usualRecipe(corpus.plain()));
+    static TrainedModel train(Corpus corpus, Settings settings, Optional<Choice> choice, Progress progress) {
+        FeatureRecipe recipe = settings.recipeFor(corpus);
         recipe.compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
         ForkJoinTask<ExtractedRows> extraction = ForkJoinTask.adapt(() -> new ExtractedRows(corpus.counted(), recipe))
                 .fork();
         Split split = settings.split(corpus);
-        int steps = split.folds() + 3;
-        ExtractedRows rows = extraction.join();
-        OutOfFold outOfFold = settings.outOfFold(split, corpus.labels(), rows);
-        // The final fit is independent of the folds, so it uses the core that the last fold leaves idle.
-        ForkJoinTask<Model> onAll = ForkJoinTask.adapt(() -> {
-            Model model = rows.fit(settings.trainer(), settings.seed());
-            return model.withNames(rows.names(model));
-        });
-        boolean lastIsAlone = OutOfFold.isAlone(split.folds() - 1);
-        List<List<Prediction>> heldOut = outOfFold.heldOut(
-                fold -> {
-                    progress.step("fold " + (fold + 1) + " of " + split.folds(), fold + 1, steps);
-                    if (lastIsAlone && fold == split.folds() - 1) {
-                        onAll.fork();
-                    }
-                },
-                progress::fold);
-        if (!lastIsAlone) {
-            onAll.fork();
-        }
-        CalibrationChoice calibration = calibrated(outOfFold, heldOut, settings);
-        List<Prediction> predictions =
-                calibration.folds().stream().flatMap(List::stream).toList();
-        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, predictions);
-        progress.step("fitting on all rows", split.folds() + 1, steps);
-        Model fitted = onAll.join().with(calibration.calibration());
-        List<String> tried = choice.map(Choice::lines).orElse(List.of());
-        SortedMap<String, String> manifest =
-                TrainingManifest.of(corpus, outOfFold, evaluation, calibration.text(), tried);
-        Model model = outOfFold.sized(fitted).withGolden(Fitter.GOLDEN).withManifest(manifest);
-        return new Trained(split, evaluation, predictions, model, warnings(corpus, outOfFold, tried.size()));
+        int folds = split.folds();
+        return settings.training(corpus, split, extraction.join())
+                .train(
+                        choice.map(Choice::lines).orElse(List.of()),
+                        fold -> progress.step(
+                                fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows",
+                                fold + 1,
+                                folds + 3),
+                        fold -> progress.fold(fold.model(), fold.predictions()));
     }
 
     /**
@@ -345,95 +301,32 @@ public final class TrainRun {
 
     /** Returns calibrated out-of-fold predictions, fold by fold. */
     static List<Prediction> crossValidate(Corpus corpus, Settings settings, Split split) {
-        FeatureRecipe recipe = settings.recipe().orElseGet(() -> usualRecipe(corpus.plain()));
-        OutOfFold outOfFold = settings.outOfFold(split, corpus.labels(), new ExtractedRows(corpus.counted(), recipe));
-        return calibrated(outOfFold, outOfFold.heldOut(fold -> {}, (model, predictions) -> {}), settings)
-                .folds()
-                .stream()
-                .flatMap(List::stream)
-                .toList();
-    }
-
-    private static CalibrationChoice calibrated(
-            OutOfFold outOfFold, List<List<Prediction>> heldOut, Settings settings) {
-        boolean constant = IntStream.range(0, outOfFold.split().folds()).anyMatch(outOfFold::hasOneLabel);
-        return CalibrationChoice.of(heldOut, outOfFold.labels(), settings.calibration(), constant);
+        return settings.training(corpus, split, new ExtractedRows(corpus.counted(), settings.recipeFor(corpus)))
+                .crossValidate();
     }
 
     /** Writes the model, its manifest and its metrics. */
-    static Result write(Corpus corpus, Trained trained, Settings settings, Consumer<ObjectNode> moreMetrics)
+    static Result write(Corpus corpus, TrainedModel trained, Settings settings, Consumer<ObjectNode> moreMetrics)
             throws IOException {
-        Path modelFile = settings.output().toAbsolutePath();
-        Path manifestFile = modelFile.resolveSibling(beside(modelFile, "manifest.json"));
-        Path metricsFile = modelFile.resolveSibling(beside(modelFile, "metrics.json"));
         Model model = trained.model();
-        AtomicFile.writeToDisk(settings.output(), out -> ModelFile.write(model, out));
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         if (manifest.containsKey("base")) {
             // The sketches of the base model's thousands of articles stay in the model file.
             manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
         }
-        AtomicFile.write(manifestFile, JsonWriter.indented(manifest));
-        Split split = trained.split();
-        ObjectNode metrics = trained.evaluation().toJson();
-        metrics.putObject("split")
-                .put("heldOut", split.name())
-                .put("groups", split.groups())
-                .put("folds", split.folds());
+        ObjectNode metrics = TrainingOutput.metrics(trained.evaluation(), trained.split());
         moreMetrics.accept(metrics);
-        AtomicFile.write(metricsFile, JsonWriter.indented(metrics));
+        TrainingOutput files = TrainingOutput.of(settings.output());
+        files.write(out -> ModelFile.write(model, out), manifest, metrics);
         return new Result(
                 corpus,
-                split,
+                trained.split(),
                 trained.evaluation(),
                 trained.predictions(),
                 model,
                 trained.warnings(),
-                settings.output(),
-                manifestFile,
-                metricsFile);
-    }
-
-    /** Names a companion file after its model, such as {@code topics.manifest.json}, so that models can share a folder. */
-    private static String beside(Path model, String name) {
-        String file = model.getFileName().toString();
-        String stem = file.endsWith(SUFFIX) ? file.substring(0, file.length() - SUFFIX.length()) : file;
-        return stem.equals("parasift") ? name : stem + "." + name;
-    }
-
-    private static List<String> warnings(Corpus corpus, OutOfFold outOfFold, int tried) {
-        List<String> warnings = new ArrayList<>();
-        if (tried > 1) {
-            warnings.add("the settings were chosen among " + tried
-                    + " on these folds, so the scores are optimistically biased.");
-        }
-        int folds = outOfFold.split().folds();
-        if (folds < 2) {
-            warnings.add(
-                    "all " + corpus.articles().size()
-                            + " articles form one group, so nothing could be held out; the scores are those of a constant prediction.");
-        } else {
-            for (int fold = 0; fold < folds; fold++) {
-                if (outOfFold.hasOneLabel(fold)) {
-                    warnings.add("fold " + (fold + 1) + " holds out all rows of a label, so its scores are those of a"
-                            + " constant prediction.");
-                }
-            }
-        }
-        warnings.addAll(dataWarnings(corpus));
-        return warnings;
-    }
-
-    static List<String> dataWarnings(Corpus corpus) {
-        List<String> warnings = new ArrayList<>();
-        int counted = corpus.counted().size();
-        if (counted < ENOUGH_ROWS) {
-            warnings.add(counted + " " + (corpus.plain() ? "texts" : "paragraphs")
-                    + " are too few to estimate performance on other data.");
-        }
-        if (corpus.replaced() > 0) {
-            warnings.add(corpus.replaced() + " malformed UTF-8 sequences were replaced by U+FFFD.");
-        }
-        return warnings;
+                files.model(),
+                files.manifest(),
+                files.metrics());
     }
 }

@@ -1,6 +1,5 @@
 package org.parasift.train;
 
-import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,32 +17,6 @@ final class TrainingManifest {
     static final String SEVERAL_LINES = "data.severalLines";
 
     private TrainingManifest() {}
-
-    /**
-     * Returns the manifest of a model that {@code outOfFold.rows()} has trained on all rows.
-     *
-     * @param calibration the chosen calibration and the reason for it
-     * @param tried the settings that were compared, if any, with their scores
-     */
-    static SortedMap<String, String> of(
-            Corpus corpus, OutOfFold outOfFold, Evaluation evaluation, String calibration, List<String> tried) {
-        SortedMap<String, String> manifest = of(
-                corpus,
-                outOfFold.split(),
-                evaluation,
-                outOfFold.rows().recipe(),
-                outOfFold.trainer(),
-                outOfFold.seed());
-        manifest.put("calibration", calibration);
-        for (int i = 0; i < tried.size(); i++) {
-            manifest.put(String.format(Locale.ROOT, "choice.%03d", i + 1), tried.get(i));
-        }
-        if (outOfFold.mostFeatures() > 0) {
-            manifest.put("compact", Integer.toString(outOfFold.mostFeatures()));
-        }
-        manifest.putAll(outOfFold.rows().provenance(outOfFold.trainer()));
-        return manifest;
-    }
 
     /** Returns the entries that do not depend on the format of the model. */
     static SortedMap<String, String> of(

@@ -1,10 +1,10 @@
 package org.parasift.train;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Weighting;
@@ -12,12 +12,12 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
+import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
-import org.parasift.train.io.AtomicFile;
-import org.parasift.train.io.JsonWriter;
 import org.parasift.train.tribuo.CorpusDataSource;
 import org.parasift.train.tribuo.internal.TribuoFit;
 
@@ -62,19 +62,19 @@ public final class TribuoRun {
         List<String> warnings = new ArrayList<>();
         FeatureRecipe recipe = recipe(corpus, settings, warnings);
         Split split = settings.split(corpus);
-        List<Prediction> predictions = new ArrayList<>();
-        for (int fold = 0; fold < split.folds(); fold++) {
+        List<String> labels = corpus.labels();
+        // One fold at a time: Tribuo's data sets are large, and its trainers are not all thread-safe.
+        List<Prediction> predictions = new CrossValidator(1).predictions(split.folds(), fold -> {
             progress.step("fold " + (fold + 1) + " of " + split.folds(), fold, split.folds() + 1);
             List<Example> train = split.train(fold);
-            if (train.stream().map(Example::label).distinct().count() < 2) {
+            if (!CrossValidator.canTrain(train)) {
                 warnings.add("fold " + (fold + 1) + " leaves fewer than two labels to train on, so it is scored with a"
                         + " constant prediction.");
-                predictions.addAll(constant(corpus.labels(), train, split.test(fold)));
-            } else {
-                predictions.addAll(
-                        new TribuoFit(config, corpus, train, recipe).predict(corpus.labels(), split.test(fold)));
+                return Fold.constant(train, labels, split.test(fold));
             }
-        }
+            return new Fold(
+                    Optional.empty(), new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold)));
+        });
         Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, predictions);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
@@ -90,17 +90,9 @@ public final class TribuoRun {
                 TrainingManifest.of(corpus, split, evaluation, recipe, configured, settings.seed());
         manifest.put("calibration", "none");
         manifest.putAll(model.provenance());
-        ObjectNode metrics = evaluation.toJson();
-        metrics.putObject("split")
-                .put("heldOut", split.name())
-                .put("groups", split.groups())
-                .put("folds", split.folds());
-        Path output = settings.output();
-        List<Path> files = List.of(output, beside(output, ".manifest.json"), beside(output, ".metrics.json"));
-        AtomicFile.writeToDisk(output, model::write);
-        AtomicFile.write(files.get(1), JsonWriter.indented(manifest));
-        AtomicFile.write(files.get(2), JsonWriter.indented(metrics));
-        return new Result(split, evaluation, warnings, files);
+        TrainingOutput files = TrainingOutput.ofTribuo(settings.output());
+        files.write(model::write, manifest, TrainingOutput.metrics(evaluation, split));
+        return new Result(split, evaluation, warnings, List.of(files.model(), files.manifest(), files.metrics()));
     }
 
     private static FeatureRecipe recipe(Corpus corpus, TrainRun.Settings settings, List<String> warnings) {
@@ -110,16 +102,5 @@ public final class TribuoRun {
             warnings.add("trained without the recipe's IDF weights, which a Tribuo model file does not store.");
         }
         return recipe.with(new Weighting(weighting.tf(), false, weighting.l2()));
-    }
-
-    private static List<Prediction> constant(List<String> labels, List<Example> train, List<Example> test) {
-        String only = train.isEmpty() ? labels.get(0) : train.get(0).label();
-        List<Double> certain =
-                labels.stream().map(label -> label.equals(only) ? 1.0 : 0.0).toList();
-        return test.stream().map(row -> new Prediction(row, only, certain)).toList();
-    }
-
-    private static Path beside(Path model, String suffix) {
-        return model.resolveSibling(model.getFileName() + suffix);
     }
 }

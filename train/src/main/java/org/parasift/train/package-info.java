@@ -1,7 +1,7 @@
 /**
  * Trains models from labelled data. {@link org.parasift.train.TrainRun} trains a linear model from scratch: it reads and splits
- * the data ({@code train.corpus}), cross-validates ({@code OutOfFold}, {@code train.eval}), fits on all rows
- * ({@code train.fit}) and writes the model with its manifest. {@link org.parasift.train.FineTuneRun} compares that model with a
+ * the data ({@code train.corpus}), cross-validates ({@code LinearTraining}, {@code train.eval}), fits on all rows
+ * ({@code train.fit}) and writes the model with its manifest ({@code TrainingOutput}). {@link org.parasift.train.FineTuneRun} compares that model with a
  * fine-tuned one ({@code train.finetune}). {@link org.parasift.train.Choice} selects among trainers and recipes, and
  * {@code CalibrationChoice} among calibration methods.
  */

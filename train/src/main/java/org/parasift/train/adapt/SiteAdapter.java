@@ -19,6 +19,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
@@ -111,22 +112,16 @@ public final class SiteAdapter {
         List<Example> taught = labelled.counted().stream()
                 .filter(row -> known.contains(row.article().id()))
                 .toList();
-        List<Prediction> old = new ArrayList<>();
-        List<Prediction> fresh = new ArrayList<>();
-        for (int fold = 0; fold < split.folds(); fold++) {
+        FineTuner tuner = tuner(seed);
+        List<Prediction> fresh = CrossValidator.DEFAULT.predictions(split.folds(), fold -> {
             List<Example> train = new ArrayList<>(taught);
             train.addAll(split.train(fold));
-            old.addAll(predictions(before, split.test(fold)));
-            fresh.addAll(predictions(ParagraphClassifier.of(tuner(seed).fit(train)), split.test(fold)));
-        }
+            return CrossValidator.Fold.decided(tuner.fit(train), model.labels(), split.test(fold));
+        });
+        List<Prediction> old = Evaluation.decisions(
+                before, model.labels(), fresh.stream().map(Prediction::example).toList());
         return Optional.of(
                 new HeldOut(fresh, PairedComparison.of(model.labels(), old, fresh, SamplingUnits.of(labelled), seed)));
-    }
-
-    private List<Prediction> predictions(ParagraphClassifier classifier, List<Example> rows) {
-        return Evaluation.predictions(classifier, model.labels(), rows).stream()
-                .map(row -> row.decided(model.labels(), classifier.model().policy()))
-                .toList();
     }
 
     private FineTuner tuner(long seed) {

@@ -126,7 +126,8 @@ final class ClassFolders {
             notices.skip("a blank text", " (--strict refuses such files)", file.toString());
         } else {
             listing.append(Hashes.sha256(bytes)).append(label).append('\n');
-            rows.add(new Row(0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, ""));
+            rows.add(new Row(
+                    0, Integer.toString(rows.size() + 1), 0, label, text, "", Sure.YES, "", Example.Metadata.NONE));
         }
     }
 

@@ -159,7 +159,8 @@ public final class CorpusReader {
     }
 
     private static Example example(Row row, Article article) {
-        return new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), row.site(), row.line());
+        return new Example(
+                article, row.paragraph(), row.label(), row.kind(), row.sure(), row.site(), row.line(), row.metadata());
     }
 
     private Corpus corpus(String name, String file, boolean plain, List<Article> articles, List<Example> examples) {

@@ -4,7 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
+import org.parasift.train.io.Site;
 
 /**
  * A labelled paragraph. A standalone text is an article of one paragraph.
@@ -16,8 +18,28 @@ import org.parasift.text.Article;
  * @param sure how certain the label is
  * @param site the article's site, or an empty string
  * @param line the 1-based line where the row begins, or 0 if it is a whole file
+ * @param metadata the other fields of the article's record that affect its classification
  */
-public record Example(Article article, int paragraph, String label, String kind, Sure sure, String site, long line) {
+public record Example(
+        Article article,
+        int paragraph,
+        String label,
+        String kind,
+        Sure sure,
+        String site,
+        long line,
+        Metadata metadata) {
+    /**
+     * The fields that cleaning reads besides the text.
+     *
+     * @param title the article's title, or an empty string
+     * @param site the site that fields such as {@code url} imply, or an empty string
+     */
+    public record Metadata(String title, String site) {
+        /** No title and no site. */
+        public static final Metadata NONE = new Metadata("", "");
+    }
+
     public Example {
         if (paragraph < 0 || paragraph >= article.paragraphs().size()) {
             throw new IllegalArgumentException("paragraph " + paragraph + " of article " + article.id());
@@ -27,20 +49,32 @@ public record Example(Article article, int paragraph, String label, String kind,
         }
     }
 
+    /** Creates a row without metadata. */
+    public Example(Article article, int paragraph, String label, String kind, Sure sure, String site, long line) {
+        this(article, paragraph, label, kind, sure, site, line, Metadata.NONE);
+    }
+
+    /** Supplies the article's site and title to a classifier, as cleaning does. */
+    public ParagraphClassifier configure(ParagraphClassifier classifier) {
+        return classifier
+                .forSite(() -> site.isEmpty() ? metadata.site : Site.of(Map.of("site", site), "", ""))
+                .withTitle(metadata::title);
+    }
+
     /** Returns a copy with another label, kind and certainty. */
     public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
         boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
-        return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line);
+        return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line, metadata);
     }
 
     /** Returns a copy with another site. */
     public Example at(String otherSite) {
-        return new Example(article, paragraph, label, kind, sure, otherSite, line);
+        return new Example(article, paragraph, label, kind, sure, otherSite, line, metadata);
     }
 
     /** Returns a copy that refers to another version of the article. */
     public Example in(Article other) {
-        return new Example(other, paragraph, label, kind, sure, site, line);
+        return new Example(other, paragraph, label, kind, sure, site, line, metadata);
     }
 
     /** Groups rows by article ID, preserving their order. */

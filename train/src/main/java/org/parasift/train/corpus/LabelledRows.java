@@ -6,10 +6,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.ArticleRows;
 import org.parasift.train.io.DataReader;
@@ -17,6 +22,7 @@ import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.DataRecord;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
@@ -28,10 +34,20 @@ import org.parasift.train.io.RecordOptions;
 final class LabelledRows {
     /** A row; {@code text} is empty if it is stored elsewhere. A standalone text is an article named by its number. */
     record Row(
-            long line, String article, int paragraph, String label, String text, String kind, Sure sure, String site) {}
+            long line,
+            String article,
+            int paragraph,
+            String label,
+            String text,
+            String kind,
+            Sure sure,
+            String site,
+            Example.Metadata metadata) {}
 
     /** Missing-value markers of R, pandas, spreadsheets and databases. */
     private static final Set<String> MISSING = Set.of("NA", "N/A", "#N/A", "NaN", "nan", "<NA>", "NULL", "null", "\\N");
+
+    private static final Article NO_TEXT = ParagraphSplitter.split("", "");
 
     private final String file;
     private final CorpusOptions options;
@@ -39,10 +55,10 @@ final class LabelledRows {
     private final boolean beside;
     final Notices notices = new Notices();
 
-    /** Article by article, paragraphs in order. */
+    /** The rows, by article and paragraph. */
     final List<Row> rows = new ArrayList<>();
 
-    /** Whether they are paragraphs of articles. */
+    /** Whether the rows are paragraphs of articles. */
     boolean inArticles;
 
     long replaced;
@@ -96,6 +112,7 @@ final class LabelledRows {
     private void read(DataReader reader) throws IOException {
         boolean inOrder = columns.paragraph().isEmpty();
         ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE, inOrder);
+        Map<String, Example.Metadata> metadata = new HashMap<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             inArticles = reader.inArticles();
             if (!record.wrong().isEmpty() && !inArticles) {
@@ -110,16 +127,30 @@ final class LabelledRows {
                 leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
             } else if (inArticles) {
                 articles.add(record);
+                metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
             } else {
-                add(record, Integer.toString(rows.size() + 1), 0);
+                add(
+                        record,
+                        Integer.toString(rows.size() + 1),
+                        0,
+                        metadata(record.text(Field.ID), reader, record.json()));
             }
         }
         for (ArticleRows.Rows article = articles.remove(); article != null; article = articles.remove()) {
             int paragraph = 0;
+            Example.Metadata own = metadata.getOrDefault(article.article(), Example.Metadata.NONE);
             for (DataRecord record : records(article)) {
-                paragraph += add(record, article.article(), paragraph) ? 1 : 0;
+                paragraph += add(record, article.article(), paragraph, own) ? 1 : 0;
             }
         }
+    }
+
+    /** Finds the title and site of the last record with the code that cleaning uses. */
+    private Example.Metadata metadata(String id, DataReader reader, Optional<JsonObject> json) {
+        Document.Origin origin = new Document.Origin(file, "", Format.CSV, false, "", json)
+                .withRows(reader.row().stream().toList(), List.of());
+        Document.Text document = new Document.Text(id, NO_TEXT, origin);
+        return new Example.Metadata(document.title(), document.site());
     }
 
     private List<DataRecord> records(ArticleRows.Rows article) {
@@ -140,7 +171,7 @@ final class LabelledRows {
     }
 
     /** Adds a row, and returns false if it is skipped. */
-    private boolean add(DataRecord record, String article, int paragraph) {
+    private boolean add(DataRecord record, String article, int paragraph, Example.Metadata metadata) {
         String written = SeveralLabels.unwrap(ParagraphSplitter.trim(record.text(Field.LABEL)));
         String label = MISSING.contains(written) && !options.naIsLabel() ? "" : written;
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));
@@ -167,7 +198,8 @@ final class LabelledRows {
                 text,
                 kindIsLabel ? "" : record.text(Field.KIND),
                 sure,
-                record.text(Field.SITE)));
+                record.text(Field.SITE),
+                metadata));
         return true;
     }
 

@@ -121,7 +121,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                 pairs.stream()
                         .map(pair -> new Prediction(pair.first, pair.second.label(), unknown))
                         .toList());
-        WeightedFigures answers = new WeightedFigures(table);
+        WeightedMetrics answers = new WeightedMetrics(table);
         boolean several = labels.size() > 1;
         Scores.Interval interval = Scores.Interval.UNKNOWN;
         if (several && table.articles >= FEWEST) {

@@ -17,7 +17,7 @@ import org.parasift.classify.DecisionPolicy;
  */
 public record Decisions(long dropped, long droppedSpam, long reviewed, long reviewedSpam, long spam, long rest) {
     /**
-     * Applies a policy to predictions.
+     * Counts the {@linkplain Prediction#decision decisions} that follow from predictions.
      *
      * @param labels the labels, in the order of the probabilities
      * @param predictions the predictions
@@ -25,14 +25,13 @@ public record Decisions(long dropped, long droppedSpam, long reviewed, long revi
      * @return the counts, or empty unless the labels are the policy's drop label and one other
      */
     public static Optional<Decisions> of(List<String> labels, List<Prediction> predictions, DecisionPolicy policy) {
-        int drop = labels.indexOf(policy.dropLabel());
-        if (labels.size() != 2 || drop < 0) {
+        if (labels.size() != 2 || !labels.contains(policy.dropLabel())) {
             return Optional.empty();
         }
         long[][] counts = new long[Decision.values().length][2];
         for (Prediction row : predictions) {
             boolean spam = row.example().label().equals(policy.dropLabel());
-            counts[policy.decide(row.probabilities().get(drop)).ordinal()][spam ? 1 : 0]++;
+            counts[row.decision(labels, policy).ordinal()][spam ? 1 : 0]++;
         }
         long[] dropped = counts[Decision.DROP.ordinal()];
         long[] reviewed = counts[Decision.REVIEW.ordinal()];

@@ -7,13 +7,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.train.corpus.Corpus;
@@ -21,7 +22,6 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.io.JsonWriter;
-import org.parasift.train.io.Site;
 
 /**
  * The scores of a classifier and of the baselines on the same labelled rows.
@@ -240,19 +240,45 @@ public record Evaluation(
 
     private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
         Example first = rows.get(0);
-        List<Verdict> verdicts = classifier
-                .forSite(() -> Site.of(Map.of("site", first.site()), "", ""))
-                .classify(first.article());
-        List<Prediction> predictions = new ArrayList<>(rows.size());
-        for (Example row : rows) {
-            Verdict verdict = verdicts.get(row.paragraph());
-            Double[] probabilities = new Double[labels.size()];
-            for (int l = 0; l < probabilities.length; l++) {
-                probabilities[l] = verdict.probability(labels.get(l));
-            }
-            predictions.add(new Prediction(row, verdict.label(), List.of(probabilities)));
+        List<Verdict> verdicts = first.configure(classifier).classify(first.article());
+        return rows.stream()
+                .map(row -> Prediction.of(
+                        row,
+                        verdicts.get(row.paragraph()),
+                        labels,
+                        classifier.model().policy()))
+                .toList();
+    }
+
+    /** Classifies rows like {@link #predictions}, but predicts {@code spam} exactly for the rows that cleaning drops. */
+    public static List<Prediction> decisions(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
+        return predictions(classifier, labels, rows).stream()
+                .map(row -> row.decided(labels, classifier.model().policy()))
+                .toList();
+    }
+
+    /**
+     * Prepares predictions for a search over thresholds. A verdict shows a protective rule only if the rule changed its
+     * decision, so the rows are classified again with a threshold of 0.
+     *
+     * @param model the model that made the predictions
+     * @param predictions its predictions
+     * @return the same predictions, with {@link Prediction#droppable} valid at lower thresholds too
+     */
+    public static List<Prediction> forAnyThreshold(Model model, List<Prediction> predictions) {
+        List<Prediction> atZero = predictions(
+                ParagraphClassifier.of(
+                        model.with(new DecisionPolicy(model.policy().dropLabel(), 0, 0))),
+                model.labels(),
+                predictions.stream().map(Prediction::example).toList());
+        List<Prediction> merged = new ArrayList<>();
+        for (Prediction row : predictions) {
+            boolean dropped = row.decision(model.labels(), model.policy()) == Decision.DROP;
+            Decision harshest =
+                    dropped ? Decision.DROP : atZero.get(merged.size()).harshest();
+            merged.add(new Prediction(row.example(), row.label(), row.probabilities(), row.mildest(), harshest));
         }
-        return predictions;
+        return merged;
     }
 
     /** Returns the evaluation as JSON, with a stable key order and six decimals. */

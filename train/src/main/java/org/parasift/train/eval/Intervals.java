@@ -25,7 +25,7 @@ public enum Intervals {
     private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
 
     /** Returns the ends of each interval, by metric name. */
-    SortedMap<String, double[]> of(PredictionTable rows, WeightedFigures weighted, long seed) {
+    SortedMap<String, double[]> of(PredictionTable rows, WeightedMetrics weighted, long seed) {
         TreeMap<String, double[]> intervals = new TreeMap<>();
         if (this == NONE) {
             return intervals;
@@ -46,7 +46,7 @@ public enum Intervals {
         return intervals;
     }
 
-    private Map<String, Figure> figures(PredictionTable rows, WeightedFigures weighted) {
+    private Map<String, Figure> figures(PredictionTable rows, WeightedMetrics weighted) {
         Map<String, Figure> figures = new TreeMap<>();
         figures.put("accuracy", (weight, confusion) -> confusion.accuracy());
         figures.put("macroF1", (weight, confusion) -> confusion.macroF1());
@@ -62,7 +62,7 @@ public enum Intervals {
             figures.put("ece", (weight, confusion) -> weighted.calibrationError(weight));
             if (rows.spam >= 0) {
                 figures.put(
-                        "recallAtKept", (weight, confusion) -> weighted.keeping(WeightedFigures.KEEP, weight, confusion)
+                        "recallAtKept", (weight, confusion) -> weighted.keeping(WeightedMetrics.KEEP, weight, confusion)
                                 .recall());
             }
         }

@@ -50,7 +50,7 @@ public record PairedComparison(
     public record Units(String name, int all, int differing) {
         /** Returns whether the models disagree on enough units for a significant result. */
         public boolean enough() {
-            return differing >= SwapTest.LEAST;
+            return differing >= PermutationTest.MIN_UNITS;
         }
     }
 
@@ -125,8 +125,8 @@ public record PairedComparison(
             }
         }
         PredictionTable rows = new PredictionTable(labels, a, units);
-        WeightedFigures first = new WeightedFigures(rows);
-        WeightedFigures second = new WeightedFigures(new PredictionTable(labels, b, units));
+        WeightedMetrics first = new WeightedMetrics(rows);
+        WeightedMetrics second = new WeightedMetrics(new PredictionTable(labels, b, units));
         ToDoubleFunction<ConfusionMatrix> f1 = counts -> rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
         Bootstrap bootstrap = new Bootstrap(rows.articles, ROUNDS, seed, weight -> {
             ConfusionMatrix before = first.confusion(weight);
@@ -136,7 +136,7 @@ public record PairedComparison(
                 second.averagePrecision(weight, after) - first.averagePrecision(weight, before)
             };
         });
-        double chance = SwapTest.probability(rows.articles, seed, swapped -> {
+        double chance = PermutationTest.probability(rows.articles, seed, swapped -> {
             double[] own = Arrays.stream(swapped).map(one -> 1 - one).toArray();
             return f1.applyAsDouble(second.confusion(own).plus(first.confusion(swapped)))
                     - f1.applyAsDouble(first.confusion(own).plus(second.confusion(swapped)));
@@ -177,7 +177,7 @@ public record PairedComparison(
         }
         if (!units.enough()) {
             return "Undecided: " + nameA + " and " + nameB + " differ on " + count(units.differing) + "; at least "
-                    + SwapTest.LEAST + " are needed to show which is better.";
+                    + PermutationTest.MIN_UNITS + " are needed to show which is better.";
         }
         double lead = f1.value();
         String better = lead > 0 ? nameB : nameA;

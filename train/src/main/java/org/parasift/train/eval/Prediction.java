@@ -2,21 +2,45 @@ package org.parasift.train.eval;
 
 import java.util.List;
 import java.util.Objects;
+import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Verdict;
 import org.parasift.train.corpus.Example;
 
 /**
- * The output of a classifier or baseline for a labelled row.
+ * The output of a classifier or baseline for a labelled row. The classifier's decision rules can override its thresholds, for
+ * example to keep a text that has only one line, so a decision must come from {@link #decision} and not from the probability.
  *
  * @param example the row, with its actual label
  * @param label the predicted label
  * @param probabilities the probability of each label, in the order of the evaluation's labels
+ * @param mildest the mildest decision that the rules allow
+ * @param harshest the harshest decision that the rules allow
  */
-public record Prediction(Example example, String label, List<Double> probabilities) {
+public record Prediction(
+        Example example, String label, List<Double> probabilities, Decision mildest, Decision harshest) {
     public Prediction {
         Objects.requireNonNull(label, "label");
         probabilities = List.copyOf(probabilities);
+    }
+
+    /** Creates a prediction whose decision depends only on the thresholds. */
+    public Prediction(Example example, String label, List<Double> probabilities) {
+        this(example, label, probabilities, Decision.KEEP, Decision.DROP);
+    }
+
+    /** Converts a verdict that was made with the given thresholds. A label that the verdict lacks gets probability 0. */
+    static Prediction of(Example example, Verdict verdict, List<String> labels, DecisionPolicy policy) {
+        Decision actual = verdict.decision();
+        int override = actual.compareTo(policy.decide(verdict.probability(policy.dropLabel())));
+        boolean fixed = verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+        return new Prediction(
+                example,
+                verdict.label(),
+                labels.stream().map(verdict::probability).toList(),
+                fixed || override > 0 ? actual : Decision.KEEP,
+                fixed || override < 0 ? actual : Decision.DROP);
     }
 
     /** Returns whether the predicted label differs from the actual one. */
@@ -24,20 +48,41 @@ public record Prediction(Example example, String label, List<Double> probabiliti
         return !label.equals(example.label());
     }
 
+    /** Returns false if a rule protects the row from being dropped; see {@link Evaluation#forAnyThreshold}. */
+    public boolean droppable() {
+        return harshest == Decision.DROP;
+    }
+
+    /** Returns a copy with another output, such as a calibrated one, under the same rules. */
+    public Prediction with(String otherLabel, List<Double> otherProbabilities) {
+        return new Prediction(example, otherLabel, otherProbabilities, mildest, harshest);
+    }
+
     /**
-     * Replaces the predicted label with the one implied by a policy's drop threshold.
+     * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does.
+     *
+     * @param labels the labels, in the order of the probabilities
+     * @param policy the thresholds
+     * @return the decision
+     */
+    public Decision decision(List<String> labels, DecisionPolicy policy) {
+        int drop = labels.indexOf(policy.dropLabel());
+        Decision decision = drop < 0 ? Decision.KEEP : policy.decide(probabilities.get(drop));
+        return decision.compareTo(mildest) < 0 ? mildest : decision.compareTo(harshest) > 0 ? harshest : decision;
+    }
+
+    /**
+     * Replaces the predicted label with the one implied by the {@link #decision}.
      *
      * @param labels the labels, in the order of the probabilities
      * @param policy the thresholds
      * @return the new prediction, or this one unless the labels are the policy's drop label and one other
      */
     public Prediction decided(List<String> labels, DecisionPolicy policy) {
-        int dropped = labels.indexOf(policy.dropLabel());
-        if (labels.size() != 2 || dropped < 0) {
+        int drop = labels.indexOf(policy.dropLabel());
+        if (labels.size() != 2 || drop < 0) {
             return this;
         }
-        boolean drop = policy.decide(probabilities.get(dropped)) == Decision.DROP;
-        String decided = labels.get(drop ? dropped : 1 - dropped);
-        return decided.equals(label) ? this : new Prediction(example, decided, probabilities);
+        return with(labels.get(decision(labels, policy) == Decision.DROP ? drop : 1 - drop), probabilities);
     }
 }

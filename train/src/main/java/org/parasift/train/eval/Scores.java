@@ -84,7 +84,7 @@ public record Scores(
     /** Computes all metrics, but only the selected intervals. */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed, Intervals intervals) {
         PredictionTable rows = new PredictionTable(labels, predictions);
-        WeightedFigures figures = new WeightedFigures(rows);
+        WeightedMetrics figures = new WeightedMetrics(rows);
         double[] once = figures.once();
         ConfusionMatrix confusion = figures.confusion(once);
         TreeMap<String, PerLabel> perLabel = new TreeMap<>();
@@ -108,7 +108,7 @@ public record Scores(
                 rows.spam < 0 ? 1 : confusion.kept(rows.spam),
                 rows.spam < 0
                         ? 0
-                        : figures.keeping(WeightedFigures.KEEP, once, confusion).recall(),
+                        : figures.keeping(WeightedMetrics.KEEP, once, confusion).recall(),
                 drawn);
     }
 
@@ -125,7 +125,7 @@ public record Scores(
         if (rows.spam < 0) {
             throw new IllegalArgumentException("labels " + labels + " (expected spam and one other)");
         }
-        WeightedFigures figures = new WeightedFigures(rows);
+        WeightedMetrics figures = new WeightedMetrics(rows);
         double[] once = figures.once();
         return figures.keeping(share, once, figures.confusion(once)).from();
     }

@@ -131,7 +131,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         double[] saved = rows.saved(fp, fn);
         double all = Arrays.stream(saved).sum();
         // One-sided, so half of the probability of a difference either way.
-        double chance = SwapTest.probability(saved.length, seed, swapped -> {
+        double chance = PermutationTest.probability(saved.length, seed, swapped -> {
                     double sum = 0;
                     for (int unit = 0; unit < saved.length; unit++) {
                         sum += (1 - 2 * swapped[unit]) * saved[unit];

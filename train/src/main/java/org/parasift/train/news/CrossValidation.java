@@ -4,12 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toList;
 
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -20,15 +15,15 @@ import org.parasift.features.Page;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.adapt.StoryLines;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Prediction;
 
 /**
  * A classifier for each fold, trained without it, and its predictions for the fold's labelled rows.
  *
- * @param folds how the data is cut
- * @param classifiers fold by fold
- * @param predictions for labelled rows that count, fold by fold, without calibration
+ * @param folds the folds of the training data
+ * @param classifiers the classifier of each fold
+ * @param predictions the predictions for the counted labelled rows, fold by fold
  */
 public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classifiers, List<Prediction> predictions) {
     public CrossValidation {
@@ -39,79 +34,51 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
     /**
      * Trains a model for each fold.
      *
-     * @param trainer makes a model; called by several threads if {@code threads} is more than one
-     * @param threads how many models are fitted at a time
-     * @param progress told of each model that is ready
+     * @param trainer trains a model; called by several threads if {@code threads} is more than one
+     * @param threads the number of models fitted in parallel
+     * @param progress receives a message for each finished model
      */
     public static CrossValidation fit(
             NewsFolds folds, Function<NewsData, Model> trainer, int threads, Consumer<String> progress) {
-        return of(folds, fitAll(folds, trainer, threads, progress));
-    }
-
-    /** With models that were trained already, fold by fold. */
-    public static CrossValidation of(NewsFolds folds, List<Model> models) {
-        List<ParagraphClassifier> classifiers =
-                models.stream().map(ParagraphClassifier::of).toList();
-        List<Prediction> predictions = new ArrayList<>();
-        for (int fold = 0; fold < folds.folds(); fold++) {
-            List<Example> rows =
-                    folds.labelled(fold).stream().filter(Example::counts).toList();
-            predictions.addAll(Evaluation.predictions(classifiers.get(fold), NewsData.LABELS, rows));
-        }
-        return new CrossValidation(folds, classifiers, predictions);
-    }
-
-    private static List<Model> fitAll(
-            NewsFolds folds, Function<NewsData, Model> trainer, int threads, Consumer<String> progress) {
-        ExecutorService pool = Executors.newFixedThreadPool(threads);
-        try {
-            List<Future<Model>> futures = new ArrayList<>();
-            for (int fold = 0; fold < folds.folds(); fold++) {
-                int held = fold;
-                futures.add(pool.submit(() -> {
+        return of(folds, new CrossValidator(threads).map(folds.folds(), fold -> {
                     long start = System.nanoTime();
-                    Model model = trainer.apply(folds.train(held));
-                    progress.accept("by " + folds.name() + ", fold " + (held + 1) + " of " + folds.folds() + ": "
+                    Model model = trainer.apply(folds.train(fold));
+                    progress.accept("by " + folds.name() + ", fold " + (fold + 1) + " of " + folds.folds() + ": "
                             + (System.nanoTime() - start) / 1_000_000_000L + " s");
                     return model;
                 }));
-            }
-            List<Model> models = new ArrayList<>();
-            for (Future<Model> future : futures) {
-                models.add(future.get());
-            }
-            return models;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException cause) {
-                throw cause;
-            }
-            if (e.getCause() instanceof Error fault) {
-                throw fault; // such as too little memory, of which the program says what to do
-            }
-            throw new IllegalStateException("a fold's model could not be fitted", e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while fitting", e);
-        } finally {
-            pool.shutdownNow();
-        }
     }
 
-    /** The models, fold by fold. */
+    /** Scores models that are already trained, one per fold. */
+    public static CrossValidation of(NewsFolds folds, List<Model> models) {
+        List<Prediction> predictions = new CrossValidator(1)
+                .predictions(
+                        folds.folds(),
+                        fold -> CrossValidator.Fold.of(
+                                models.get(fold),
+                                NewsData.LABELS,
+                                folds.labelled(fold).stream()
+                                        .filter(Example::counts)
+                                        .toList()));
+        return new CrossValidation(
+                folds, models.stream().map(ParagraphClassifier::of).toList(), predictions);
+    }
+
+    /** Returns the model of each fold. */
     public List<Model> models() {
         return classifiers.stream().map(ParagraphClassifier::model).toList();
     }
 
-    /** The same models without their score for articles on other subjects. */
+    /** Returns a copy without the topic filter. */
     public CrossValidation anySubject() {
         return models().stream().noneMatch(Model::judgesSubject)
                 ? this
                 : of(folds, models().stream().map(Model::anySubject).toList());
     }
 
-    /** The same models with a memory of the lines that recur on the sites of the articles without labels. */
+    /** Returns a copy whose models know the lines that recur on each site in the unlabelled articles. */
     public CrossValidation remembering() {
-        // All folds are trained by one recipe, so they read words alike.
+        // All folds share one recipe, and so one tokenizer.
         Tokenizer tokenizer = Tokenizer.with(models().get(0).recipe().tailorings());
         Page page = new Page();
         LineMemory lines = StoryLines.recurring(folds.data().raw().stream()
@@ -124,7 +91,7 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
                         .toList());
     }
 
-    /** The same without predictions for other rows. */
+    /** Returns a copy with only the predictions for the selected rows. */
     public CrossValidation where(Predicate<Example> wanted) {
         return new CrossValidation(
                 folds,
@@ -134,7 +101,7 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
                         .toList());
     }
 
-    /** The classifier that has not seen a labelled row. */
+    /** Returns the classifier that was not trained on a labelled row. */
     public ParagraphClassifier classifierFor(Example row) {
         return classifiers.get(folds.foldOf(row));
     }

@@ -67,7 +67,7 @@ record ArticleSection(ReportData report) {
         double probability = decides
                 ? row.probabilities().get(report.labels().indexOf(policy.dropLabel()))
                 : report.findings().confidence(row);
-        Decision decision = decides ? policy.decide(probability) : Decision.KEEP;
+        Decision decision = row.decision(report.labels(), policy);
         String style = decides ? decision.name().toLowerCase(Locale.ROOT) : "none";
         String shown = Figures.probability(probability);
         String about = (decides ? decision + ", P(" + policy.dropLabel() + ") " : row.label() + " ")

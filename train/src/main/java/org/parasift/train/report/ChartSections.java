@@ -23,7 +23,7 @@ record ChartSections(ReportData report) {
         Scores scores = evaluation.scores();
         return View.of(
                         "precisionRecall",
-                        Charts.precisionRecall(chances, report.model().policy(), evaluation.baselines(), SEED))
+                        Charts.precisionRecall(chances, report.model().policy(), evaluation, SEED))
                 .and(
                         "averagePrecision",
                         Figures.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision"))

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Chances;
+import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.report.internal.Plot;
 
@@ -22,7 +22,7 @@ final class Charts {
     private Charts() {}
 
     /** Draws the precision-recall curve with its band, the drop threshold and the baselines. */
-    static String precisionRecall(Chances chances, DecisionPolicy policy, Map<String, Scores> rules, long seed) {
+    static String precisionRecall(Chances chances, DecisionPolicy policy, Evaluation evaluation, long seed) {
         Plot plot = new Plot("Precision against recall", Plot.Axis.share("recall"), Plot.Axis.share("precision"));
         List<double[]> band = new ArrayList<>();
         List<Chances.Band> edges = chances.band(seed);
@@ -41,15 +41,9 @@ final class Charts {
         points.forEach(point -> curve.add(new double[] {point.recall(), point.precision()}));
         plot.line("curve", curve);
         if (chances.ofSpam()) {
-            points.stream()
-                    .filter(point -> point.threshold() >= policy.drop())
-                    .reduce((first, second) -> second)
-                    .ifPresent(point -> plot.named(
-                            "model",
-                            point.recall(),
-                            point.precision(),
-                            "drop from " + Figures.threshold(policy.drop())));
-            rules.forEach((name, scores) -> {
+            Scores.PerLabel own = evaluation.scores().label(ReportData.SPAM);
+            plot.named("model", own.recall(), own.precision(), "drop from " + Figures.threshold(policy.drop()));
+            evaluation.baselines().forEach((name, scores) -> {
                 Scores.PerLabel spam = scores.label(ReportData.SPAM);
                 plot.named("rule", spam.recall(), spam.precision(), name);
             });

@@ -64,16 +64,21 @@ public final class Findings {
         fold.forEach(prediction -> predictions.put(prediction.example(), prediction));
         model.map(ParagraphClassifier::of).ifPresent(classifier -> {
             Set<Example> wanted = new LinkedHashSet<>();
-            worst(fold).forEach(prediction -> wanted.add(prediction.example()));
-            articles(fold).forEach(own -> own.forEach(prediction -> wanted.add(prediction.example())));
-            wanted.stream()
-                    .collect(Collectors.groupingBy(Example::article))
-                    .forEach((article, rows) -> explain(classifier, article, rows));
+            List<Prediction> decided = fold.stream()
+                    .map(row -> row.decided(
+                            classifier.model().labels(), classifier.model().policy()))
+                    .toList();
+            worst(decided).forEach(prediction -> wanted.add(prediction.example()));
+            articles(decided).forEach(own -> own.forEach(prediction -> wanted.add(prediction.example())));
+            Example.byArticle(List.copyOf(wanted))
+                    .values()
+                    .forEach(rows -> explain(
+                            rows.get(0).configure(classifier), rows.get(0).article(), rows));
             if (classifier.model().trees().isPresent()) {
                 int step = Math.max(1, fold.size() / SAMPLE);
                 for (int i = 0; i < fold.size(); i += step) {
                     Example row = fold.get(i).example();
-                    addInfluences(classifier.explain(row.article(), row.paragraph()));
+                    addInfluences(row.configure(classifier).explain(row.article(), row.paragraph()));
                 }
             }
         });

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
@@ -51,7 +51,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
     /** Fits a model with the settings of the reported run. */
     @FunctionalInterface
     public interface Learner {
-        /** Fits a model to rows that have at least two labels. */
+        /** Fits a model to rows that have at least two labels. Called from several threads. */
         Model fit(List<Example> rows);
     }
 
@@ -74,15 +74,14 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         List<Prediction> all = List.of();
         for (int part : PARTS) {
             List<List<Example>> train = IntStream.range(0, folds)
-                    .mapToObj(fold -> share(split.train(fold), part, seed))
+                    .mapToObj(fold -> sample(split.train(fold), part, seed))
                     .toList();
             half = all;
-            all = new ArrayList<>();
-            if (train.stream().allMatch(LearningCurve::hasTwoLabels)) {
-                for (int fold = 0; fold < folds; fold++) {
-                    ParagraphClassifier classifier = ParagraphClassifier.of(learner.fit(train.get(fold)));
-                    all.addAll(Evaluation.predictions(classifier, labels, split.test(fold)));
-                }
+            all = List.of();
+            if (train.stream().allMatch(CrossValidator::canTrain)) {
+                all = CrossValidator.DEFAULT.predictions(
+                        folds,
+                        fold -> CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
                 points.add(point(labels, corpus, all, train));
             }
         }
@@ -113,10 +112,6 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
                 : change + ", which is not significant: it is unclear whether more data would help.";
     }
 
-    private static boolean hasTwoLabels(List<Example> rows) {
-        return rows.stream().map(Example::label).distinct().count() > 1;
-    }
-
     private static Point point(List<String> labels, Corpus corpus, List<Prediction> scored, List<List<Example>> train) {
         long articles =
                 train.stream().mapToLong(part -> Example.byArticle(part).size()).sum();
@@ -130,7 +125,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
     }
 
     /** Samples a fraction of the articles, at least one. Smaller samples are subsets of larger ones. */
-    private static List<Example> share(List<Example> train, int part, long seed) {
+    private static List<Example> sample(List<Example> train, int part, long seed) {
         List<String> ids = new ArrayList<>(Example.byArticle(train).keySet());
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = ids.size() - 1; i > 0; i--) {

@@ -9,7 +9,7 @@ import java.util.function.IntUnaryOperator;
  * Computes metrics with a weight per article: 1 for the observed data, or the counts of a {@link Bootstrap} round. Since there are a
  * thousand rounds, rows are sorted by probability and summed by article only once.
  */
-final class WeightedFigures {
+final class WeightedMetrics {
     /** The on-topic recall at which spam recall is reported. */
     static final double KEEP = 0.995;
 
@@ -32,7 +32,7 @@ final class WeightedFigures {
 
     private final double[] hits;
 
-    WeightedFigures(PredictionTable rows) {
+    WeightedMetrics(PredictionTable rows) {
         this.rows = rows;
         int labels = rows.labels.size();
         for (int l = 0; l < labels; l++) {

@@ -8,16 +8,16 @@ import java.util.function.ToDoubleFunction;
  * difference with the resulting ones. The test is exact for any number of articles, but with five or fewer no outcome is
  * significant.
  */
-final class SwapTest {
+final class PermutationTest {
     /** The fewest articles that can be significant at 5%: six that agree have a two-sided probability of 2 / 64. */
-    static final int LEAST = 6;
+    static final int MIN_UNITS = 6;
 
     private static final int ROUNDS = 1000;
 
     /** Smaller differences are rounding errors. */
     private static final double SAME = 1e-9;
 
-    private SwapTest() {}
+    private PermutationTest() {}
 
     /**
      * Returns the two-sided p-value of the observed lead.
@@ -28,7 +28,7 @@ final class SwapTest {
         SplittableRandom random = new SplittableRandom(seed);
         double[] swapped = new double[articles];
         double found = Math.abs(lead.applyAsDouble(swapped)) - SAME;
-        int asGreat = 1; // the lead itself is one of those that chance could give
+        int asGreat = 1; // the observed lead counts as one permutation
         for (int round = 0; round < ROUNDS; round++) {
             for (int i = 0; i < articles; i++) {
                 swapped[i] = random.nextInt(2);
