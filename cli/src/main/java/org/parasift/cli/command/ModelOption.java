@@ -29,16 +29,16 @@ public final class ModelOption {
             description = "Model file, or - for standard input (default: built-in).")
     private @Nullable Path model;
 
-    @Option(names = "--any-subject", description = "Keep articles on any topic and remove only their boilerplate.")
-    private boolean anySubject;
+    @Option(names = {"--any-topic", "--any-subject"}, description = "Keep articles on any topic and remove only their boilerplate.")
+    private boolean anyTopic;
 
     @Option(
-            names = "--subject-threshold",
+            names = {"--topic-threshold", "--subject-threshold"},
             paramLabel = "P",
             converter = OptionValues.Probability.class,
             description =
-                    "Drop articles whose probability of geopolitics is below P; lower values keep more (default: the model's).")
-    private @Nullable Double subjectThreshold;
+                    "Drop articles whose topic probability is below P; lower values keep more (default: the model's).")
+    private @Nullable Double topicThreshold;
 
     /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
@@ -72,15 +72,15 @@ public final class ModelOption {
     /** Reads the model, opening a named file with the given loader. */
     public Model read(Console console, Loader loader) throws IOException {
         Model read = readAsItIs(console, loader);
-        if (subjectThreshold != null) {
+        if (topicThreshold != null) {
             if (read.topicModel().isEmpty()) {
                 throw new NoModelException(
                         shown()
-                                + ": --subject-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
+                                + ": --topic-threshold requires a topic model (use the built-in model, or one fine-tuned from it)");
             }
-            read = read.withSubjectThreshold(subjectThreshold);
+            read = read.withSubjectThreshold(topicThreshold);
         }
-        return anySubject ? read.anySubject() : read;
+        return anyTopic ? read.anySubject() : read;
     }
 
     /** Reads a model that can be adapted to a site. */
