@@ -1,5 +1,6 @@
 package org.parasift.io.document;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.Notices;
 import org.parasift.train.io.Site;
 import org.parasift.train.io.TableRow;
 import org.parasift.train.io.Title;
@@ -51,7 +53,27 @@ public sealed interface Document {
      * @return an article, or a failure if the page shows no text
      */
     static Document ofPage(String id, String html, boolean whole, String where, Origin origin) {
-        WebPage page = HtmlText.page(id, html);
+        return ofPage(id, html, whole, where, origin, new Notices());
+    }
+
+    /**
+     * Creates a record from a web page, and reports text that is in the page's data but not displayed.
+     *
+     * @param id the record's name
+     * @param html the markup
+     * @param whole whether the page's text is one paragraph
+     * @param where the file and address, for messages
+     * @param origin the source of the record
+     * @param notices receives the warnings
+     * @return an article, or a failure if the page shows no text
+     */
+    static Document ofPage(String id, String html, boolean whole, String where, Origin origin, Notices notices) {
+        List<String> remarks = new ArrayList<>();
+        WebPage page = HtmlText.page(id, html, remarks::add);
+        if (page.article().paragraphs().isEmpty() && !remarks.isEmpty()) {
+            return new Failed(id, where + ": no paragraph: " + remarks.get(0));
+        }
+        remarks.forEach(remark -> notices.add(remark, where));
         return whole || page.article().paragraphs().isEmpty()
                 ? of(id, page.article().text(), whole, where, origin.withPage(page))
                 : new Text(id, page.article(), origin.withPage(page));

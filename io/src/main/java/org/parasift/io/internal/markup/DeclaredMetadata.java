@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
@@ -139,8 +140,15 @@ final class DeclaredMetadata {
         return tag("description") + " | " + tag("og:description");
     }
 
+    String headline() {
+        return text(article().path("headline"));
+    }
+
     String body() {
-        return article().path("articleBody").asText("");
+        JsonNode body = article().path("articleBody");
+        return body.isArray()
+                ? body.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"))
+                : body.asText("");
     }
 
     /** Returns the article with the page's own URL, or else the first one. */

@@ -3,6 +3,7 @@ package org.parasift.io.internal.markup;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.Jsoup;
@@ -44,13 +45,20 @@ public final class HtmlText {
 
     private HtmlText() {}
 
-    /** Returns the visible text of a page or fragment. */
+    /** Returns the text of a page or fragment. */
     public static String of(String html) {
-        return read(parse(html), false).text.text();
+        return html.contains("articleBody")
+                ? page("", html).article().text()
+                : read(parse(html), new Visibility(html), false).text.text();
     }
 
-    /** Returns the visible text of a page or fragment with its structure and metadata. */
+    /** Returns the text of a page or fragment with its structure and metadata. */
     public static WebPage page(String id, String html) {
+        return page(id, html, notice -> {});
+    }
+
+    /** Reads a page, and tells {@code notices} about text that is in the page's data but not displayed. */
+    public static WebPage page(String id, String html, Consumer<String> notices) {
         Document page = parse(html);
         DeclaredMetadata declared = new DeclaredMetadata();
         page.filter((node, depth) -> {
@@ -59,9 +67,23 @@ public final class HtmlText {
             }
             return node.nameIs("svg") ? NodeFilter.FilterResult.SKIP_ENTIRELY : NodeFilter.FilterResult.CONTINUE;
         });
-        Lines lines = read(page, false);
+        Visibility visibility = new Visibility(html);
+        Lines lines = read(page, visibility, false);
+        String body = declared.body();
+        String plain = unescape(unescape(body)); // templates often escape HTML that is already escaped
+        PageData.Rest rest = new PageData(lines.text.text(), notices)
+                .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
+        if (!rest.text().isEmpty()) {
+            lines = new Lines(visibility, false);
+            lines.rest = rest;
+            page.filter(lines);
+        }
         return lines.structure.build(
-                id, lines.text.text(), declared.metadata(), declared.titles(), declared.description(), declared.body());
+                id, lines.text.text(), declared.metadata(), declared.titles(), declared.description(), body);
+    }
+
+    private static String unescape(String text) {
+        return text.indexOf('&') < 0 ? text : Parser.unescapeEntities(text, true);
     }
 
     private static Document parse(String html) {
@@ -72,8 +94,7 @@ public final class HtmlText {
         return Jsoup.parse(html, "", parser);
     }
 
-    private static Lines read(Document page, boolean looseLines) {
-        Visibility visibility = new Visibility();
+    private static Lines read(Document page, Visibility visibility, boolean looseLines) {
         Lines lines = new Lines(visibility, looseLines);
         page.filter(lines);
         if (visibility.reveal()) {
@@ -91,11 +112,12 @@ public final class HtmlText {
         if (isPage(value)) {
             return of(value);
         }
-        if (!hasTag(value)) {
-            return value;
-        }
+        return hasTag(value) ? ofFragment(value) : value;
+    }
+
+    private static String ofFragment(String value) {
         String html = BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>";
-        return read(parse(html), true).text.text();
+        return read(parse(html), new Visibility(html), true).text.text();
     }
 
     /** Returns whether a value is a complete HTML document rather than text or a fragment. */
@@ -134,6 +156,9 @@ public final class HtmlText {
     private static final class Lines implements NodeFilter {
         final TextLines text = new TextLines();
         final WebPage.Builder structure = new WebPage.Builder();
+        /** The part of the story that is still to be inserted. */
+        PageData.Rest rest = PageData.Rest.NONE;
+
         private final Visibility visibility;
         /** Whether line breaks in text outside all elements end paragraphs, as in plain text with an embedded post. */
         private final boolean looseLines;
@@ -190,8 +215,21 @@ public final class HtmlText {
                 }
                 structure.close();
                 preformatted = preformatted == depth ? -1 : preformatted;
+                if (blocks.get(depth) && text.length() >= rest.offset()) {
+                    insertRest(element.nameIs("p") ? names(element) : "");
+                }
             }
             return FilterResult.CONTINUE;
+        }
+
+        private void insertRest(String names) {
+            rest.text().lines().forEach(paragraph -> {
+                structure.open("p", names, true);
+                addRun(paragraph);
+                endBlock();
+                structure.close();
+            });
+            rest = PageData.Rest.NONE;
         }
 
         /** The classes of the body describe the whole page, so they say nothing about a block. */

@@ -42,13 +42,15 @@ final class TextLines {
         if (words.isEmpty() || (line.length() == 0 && words.equals(" "))) {
             return;
         }
-        if (line.length() > 0 && runsTogether(line.charAt(line.length() - 1), words.charAt(0))) {
+        char before = line.length() == 0 ? ' ' : line.charAt(line.length() - 1);
+        String shown = begun.isEmpty() ? words : Marks.write(words, begun, before);
+        if (runsTogether(before, shown.charAt(0))) {
             line.append(' ');
         }
         if (ended || !begun.isEmpty()) {
             piece = line.length();
         }
-        line.append(words);
+        line.append(shown);
         begun.clear();
         ended = false;
         unitEnded = false;
@@ -65,7 +67,7 @@ final class TextLines {
             boolean initial = line.length() - piece == 1 && Character.isLetter(before);
             return unit ? !initial : capital;
         }
-        return unit && capital;
+        return (unit && capital) || begun.stream().anyMatch(element -> Marks.NOTES.contains(element.normalName()));
     }
 
     private static boolean isFormatting(Element element) {

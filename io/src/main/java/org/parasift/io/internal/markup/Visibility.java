@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
@@ -16,35 +18,57 @@ import org.jsoup.select.NodeFilter;
 /**
  * Decides which elements a reader sees. Scripts are not run, so a hidden element counts as visible if it evidently holds
  * the story: it has more prose than the visible page, is marked as the main content, or is next to a visible paragraph.
+ * Struck-out text is left out, unless it is most of the page or its end tag is missing.
  */
 final class Visibility {
     private static final Set<String> NEVER_SHOWN = TextLines.names(
-            "script style noframes head title select datalist svg math canvas iframe object audio video rp");
+            "script style noframes head title select datalist svg math canvas iframe object audio video rp rt rtc");
     private static final Pattern HIDES =
             Pattern.compile("(?i)(?<![\\w-])(display\\s*:\\s*none|visibility\\s*:\\s*hidden)");
+    private static final Set<String> STRUCK = TextLines.names("del s strike");
+    private static final Pattern STRIKES =
+            Pattern.compile("(?i)text-decoration(-line)?\\s*:[\\w\\s#]{0,40}line-through");
     private static final Pattern STREAMED = Pattern.compile("S:\\w+");
 
     /** The length from which a run of text counts as prose. */
     private static final int RUN = 40;
 
-    private static final int LEAST_PROSE = 100;
-    /** Notices that ask to enable scripts are shorter than this. */
-    private static final int LEAST_NOSCRIPT_PROSE = 400;
+    private static final int MIN_PROSE = 100;
+    /** Corrections, and notices that ask to enable scripts, are shorter than this. */
+    private static final int MIN_STORY = 400;
 
     private final List<Element> hidden = new ArrayList<>();
     private final Set<Element> revealed = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final List<Element> struck = new ArrayList<>();
+    private final Map<String, Boolean> closed = new HashMap<>();
+    private final String html;
     private long visibleProse;
+
+    Visibility(String html) {
+        this.html = html;
+    }
 
     /** Returns whether to skip an element with this style attribute. */
     boolean skips(Element element, String style) {
         if (isNeverShown(element)) {
             return true;
         }
-        if (!isHidden(element, style) || revealed.contains(element)) {
+        boolean hides = isHidden(element, style);
+        if (!(hides || isStruck(element, style)) || revealed.contains(element)) {
             return false;
         }
-        hidden.add(element);
+        (hides ? hidden : struck).add(element);
         return true;
+    }
+
+    private boolean isStruck(Element element, String style) {
+        return STRUCK.contains(element.normalName())
+                ? closed.computeIfAbsent(element.normalName(), tag -> count("<" + tag) <= count("</" + tag))
+                : !style.isEmpty() && STRIKES.matcher(style).find();
+    }
+
+    private long count(String tag) {
+        return Pattern.compile("(?i)" + tag + "[\\s/>]").matcher(html).results().count();
     }
 
     /** Records a run of visible text. */
@@ -53,7 +77,7 @@ final class Visibility {
     }
 
     /** Returns the length of a run if it is long enough for prose. An East Asian character counts three times. */
-    private static int prose(String words) {
+    static int prose(String words) {
         int length = TextLines.trimmedLength(words);
         if (3 * length >= RUN && words.charAt(words.length() / 2) >= '\u2E80') {
             length *= 3;
@@ -68,9 +92,9 @@ final class Visibility {
             Prose prose = new Prose(element);
             element.filter(prose);
             if (element.nameIs("noscript")) {
-                revealIf(prose.total >= Math.max(LEAST_NOSCRIPT_PROSE, 2 * visibleProse), prose);
+                revealIf(prose.total >= Math.max(MIN_STORY, 2 * visibleProse), prose);
             } else {
-                revealIf(prose.total >= LEAST_PROSE && prose.total * (prose.main ? 4 : 1) > visibleProse, prose);
+                revealIf(prose.total >= MIN_PROSE && prose.total * (prose.main ? 4 : 1) > visibleProse, prose);
                 if (prose.paragraphs) {
                     siblings.computeIfAbsent(element.parentNode(), parent -> new ArrayList<>())
                             .add(prose);
@@ -80,9 +104,12 @@ final class Visibility {
         // Paywalls and "read more" buttons hide the paragraphs of a story one by one, or all but the first few.
         siblings.forEach((parent, group) -> {
             long total = group.stream().mapToLong(prose -> prose.total).sum();
-            boolean story = total >= LEAST_PROSE && (total > visibleProse || showsParagraph(parent, 2));
+            boolean story = total >= MIN_PROSE && (total > visibleProse || showsParagraph(parent, 2));
             group.forEach(prose -> revealIf(story, prose));
         });
+        if (struck.stream().mapToLong(element -> prose(element.text())).sum() > Math.max(MIN_STORY, visibleProse)) {
+            revealed.addAll(struck);
+        }
         return !revealed.isEmpty();
     }
 

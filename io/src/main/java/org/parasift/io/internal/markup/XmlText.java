@@ -60,6 +60,9 @@ public final class XmlText {
     /** Metadata elements. */
     private static final Set<String> ABOUT = TextLines.names("teiheader fw meta metadata docdata pubdata comments");
 
+    /** Deleted text and ruby readings. */
+    private static final Set<String> UNREAD = TextLines.names("del strike rt rp");
+
     private static final Pattern LINE_END = Pattern.compile("\\R");
 
     private XmlText() {}
@@ -221,7 +224,7 @@ public final class XmlText {
             if (node instanceof TextNode words) {
                 add(words);
             } else if (node instanceof Element element) {
-                if (ABOUT.contains(name(element)) || excluded.test(element)) {
+                if (ABOUT.contains(name(element)) || UNREAD.contains(name(element)) || excluded.test(element)) {
                     return FilterResult.SKIP_ENTIRELY;
                 }
                 if (name(element).equals("lb") || name(element).equals("br")) {

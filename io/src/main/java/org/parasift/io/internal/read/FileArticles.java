@@ -94,8 +94,8 @@ final class FileArticles extends DocumentReader {
         }
         List<String> pages = EmbeddedHtml.roots(markup(bytes, options.encoding()));
         for (int i = 0; i < pages.size(); i++) {
-            documents.add(
-                    Document.ofPage(id(i, pages.size()), pages.get(i), false, InputFiles.shown(name), origin(format)));
+            documents.add(Document.ofPage(
+                    id(i, pages.size()), pages.get(i), false, InputFiles.shown(name), origin(format), notices));
         }
     }
 

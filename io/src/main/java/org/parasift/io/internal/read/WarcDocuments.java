@@ -191,8 +191,8 @@ final class WarcDocuments extends DocumentReader {
         Optional<Charset> charset = label.find() ? Charsets.ofLabel(label.group(1)) : Optional.empty();
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
-            return Optional.of(
-                    Document.ofPage(id, markup(content, charset), options.whole(), where, origin(Format.WARC)));
+            return Optional.of(Document.ofPage(
+                    id, markup(content, charset), options.whole(), where, origin(Format.WARC), notices));
         }
         String text = charset.isPresent() ? markup(content, charset) : decode(content, where);
         return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));

@@ -42,6 +42,7 @@ final class WholeFile extends DocumentReader {
     }
 
     private Document page(String html) {
-        return Document.ofPage(InputFiles.id(name), html, options.whole(), InputFiles.shown(name), origin(format));
+        return Document.ofPage(
+                InputFiles.id(name), html, options.whole(), InputFiles.shown(name), origin(format), notices);
     }
 }

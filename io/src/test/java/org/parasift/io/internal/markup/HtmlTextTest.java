@@ -2,6 +2,7 @@ package org.parasift.io.internal.markup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -37,7 +38,21 @@ class HtmlTextTest {
                 "<b>Iran</b>ian <span>T</span>he <a>Oman</a>i H<sub>2</sub>O <i>Mc</i>Cain => Iranian The Omani H2O"
                         + " McCain",
                 "Ira<span class=k></span>nian <span>T</span><span>he</span> end<a>.</a><sup>1</sup> => Iranian The"
-                        + " end.1",
+                        + " end.¹",
+                // footnote marks and raised numerals
+                "47<sup><a href=#n1>1</a></sup> died in 2018.<a href=#n2><sup>2</sup></a> => 47[1] died in 2018.[2]",
+                "47<span class=footnote-ref>b</span>, 12<a href='/a#_ftn3'>3</a> => 47[b], 12[3]",
+                "<b>47</b><sup><a href=#a>1</a>,<a href=#b>2</a></sup> => 47[1],[2]",
+                "47<sup>[<a href=#n>1</a>]</sup> 12<sup><a href=#n>[2]</a></sup> => 47[1] 12[2]",
+                "47<sup>1</sup> 12<sup>2,3</sup> 9<span style='vertical-align:super'>4</span> => 47¹ 12²,³ 9⁴",
+                "3×10<sup>-6</sup> km<sup>2</sup> <sup>235</sup>U 2<sup>1</sup>/<sub>2</sub> => 3×10⁻⁶ km² ²³⁵U 2¹/₂",
+                "21<sup>st</sup> 1<sup>er</sup> 2<sup>a</sup> UF<sub>6</sub> C<sub>12</sub> => 21st 1er 2a UF6 C12",
+                "See page <a href=#p4>4</a>. <sup>Photo: 4 May</sup> => See page 4. Photo: 4 May",
+                // corrections and readings
+                "<del>14</del><ins>19</ins> or <s>3</s>4 or <strike>5</strike> 6 => 19 or 4 or 6",
+                "<span style='text-decoration: line-through'>14</span>19 sailors => 19 sailors",
+                "<p>One <s>two</p><p>Three</p> => One two||Three",
+                "<ruby>首<rp>(</rp><rt>しゅ</rt><rp>)</rp>相<rt>しょう</ruby>は => 首相は",
                 // XHTML: every element can be closed in its own tag
                 "<?xml version='1.0'?><html><head><title/><script"
                         + " src='a'/></head><body><p>One</p><textarea/><p>Two</p></body></html> => One||Two",
@@ -47,6 +62,13 @@ class HtmlTextTest {
     void aPageGivesWhatAReaderSees(String html, String text) {
         String lines = text.replace('|', '\n') + "\n";
         assertThat(HtmlText.of(html.replace('␊', '\n'))).isEqualTo(lines);
+    }
+
+    @Test
+    void aStoryThatIsStruckOutAsAWholeIsKept() {
+        String story = "The ministers met in Muscat and agreed to reopen the strait. ".repeat(10);
+        assertThat(HtmlText.of("<p>Retracted</p><del><p>" + story + "</p></del>"))
+                .contains(story.strip());
     }
 
     @ParameterizedTest
