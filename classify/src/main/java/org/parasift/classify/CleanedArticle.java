@@ -68,7 +68,16 @@ public final class CleanedArticle {
         return outcome;
     }
 
-    /** {@return whether the article is about geopolitics, or empty if the model has no topic model} */
+    /** {@return whether the article is off-topic and all its paragraphs are removed} */
+    public boolean isDroppedAsOffTopic() {
+        // Older models score the topic without a topic model.
+        boolean offTopic = topic == null
+                ? verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT)
+                : topic.status() == Topic.Status.OFF_TOPIC;
+        return offTopic && cuts.size() == verdicts.size();
+    }
+
+    /** {@return the article's topic status and probability, or empty if the model has no topic model} */
     public Optional<Topic> topic() {
         return Optional.ofNullable(topic);
     }

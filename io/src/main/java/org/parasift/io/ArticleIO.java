@@ -16,6 +16,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -108,16 +109,18 @@ public final class ArticleIO {
             throws IOException {
         CleanedRecords records = new CleanedRecords(format, false);
         JoinedTexts joined = new JoinedTexts(true, false);
+        JsonArray array = new JsonArray(format == OutputFormat.JSON, false);
         while (documents.hasNext()) {
             Document document = documents.next();
             if (document instanceof Document.Text text) {
-                out.append(joined.next(records.of(text, text.clean(cleaner), "").text()));
+                out.append(array.next(
+                        joined.next(records.of(text, text.clean(cleaner), "").text())));
             } else if (document instanceof Document.Failed failure) {
                 onFailure.accept(failure);
-                out.append(records.of(failure).text());
+                out.append(array.next(records.of(failure).text()));
             }
         }
-        out.append(records.end(documents.header(), documents.blank()).text());
+        out.append(records.end(documents.header(), documents.blank()).text()).append(array.end());
     }
 
     /**
@@ -132,14 +135,16 @@ public final class ArticleIO {
     public static void writePredictions(
             Documents documents, ArticleCleaner cleaner, PredictionFormat format, Appendable out) throws IOException {
         PredictionRecords records = new PredictionRecords(format, false, false, false);
+        JsonArray array = new JsonArray(format == PredictionFormat.JSON, false);
         out.append(records.header());
         while (documents.hasNext()) {
             Document document = documents.next();
-            out.append(
+            out.append(array.next(
                     document instanceof Document.Text text
                             ? records.of(text, text.clean(cleaner))
-                            : records.of((Document.Failed) document));
+                            : records.of((Document.Failed) document)));
         }
+        out.append(array.end());
     }
 
     /**

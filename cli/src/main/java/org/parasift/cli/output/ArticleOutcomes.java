@@ -2,9 +2,9 @@ package org.parasift.cli.output;
 
 import java.util.List;
 import java.util.Locale;
-import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Decision;
+import org.parasift.classify.Model;
+import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 
 /** Counts the articles that lose most of their text or are in an unsupported language, so that none is lost silently. Thread-safe. */
@@ -36,7 +36,9 @@ public final class ArticleOutcomes {
     private final double least;
     private long emptied;
     private long mostlyDropped;
-    private long forSubject;
+    private long offTopic;
+    private long offTopicDropped;
+    private long resumed;
     private long whole;
     private long otherLanguage;
     private long errorPages;
@@ -54,42 +56,32 @@ public final class ArticleOutcomes {
     @Deprecated(since = "0.2.0")
     public Outcome add(List<Verdict> verdicts) {
         var outcome = org.parasift.classify.Outcome.of(verdicts, least);
-        tally(outcome, verdicts);
+        tally(outcome);
         return outcome == org.parasift.classify.Outcome.ERROR_PAGE ? Outcome.EMPTIED : Outcome.valueOf(outcome.name());
     }
 
     /** Counts a cleaned article. */
-    public void count(CleanedArticle article) {
-        tally(article.outcome(), article.verdicts());
+    public synchronized void count(CleanedArticle article) {
+        tally(article.outcome());
+        boolean dropped = article.isDroppedAsOffTopic();
+        offTopicDropped += dropped ? 1 : 0;
+        offTopic += dropped || article.topic().orElse(Topic.NOT_CHECKED).status() == Topic.Status.OFF_TOPIC ? 1 : 0;
     }
 
-    private synchronized void tally(org.parasift.classify.Outcome outcome, List<Verdict> verdicts) {
+    /** Counts a record that an interrupted run finished, whose outcome is unknown. */
+    public synchronized void countResumed() {
+        resumed++;
+    }
+
+    private synchronized void tally(org.parasift.classify.Outcome outcome) {
         switch (outcome) {
             case USUAL -> {}
             case UNKNOWN_LANGUAGE -> otherLanguage++;
             case ERROR_PAGE -> errorPages++;
             case KEPT_WHOLE -> whole++;
-            case EMPTIED -> {
-                emptied++;
-                countTopic(verdicts);
-            }
-            case MOSTLY_DROPPED -> {
-                mostlyDropped++;
-                countTopic(verdicts);
-            }
+            case EMPTIED -> emptied++;
+            case MOSTLY_DROPPED -> mostlyDropped++;
         }
-    }
-
-    /** Counts the article as off-topic if the topic filter accounts for most of the removed text. */
-    private void countTopic(List<Verdict> verdicts) {
-        long dropped = 0;
-        long subject = 0;
-        for (Verdict verdict : verdicts) {
-            int chars = verdict.paragraph().length();
-            dropped += verdict.decision() == Decision.DROP ? chars : 0;
-            subject += verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT ? chars : 0;
-        }
-        forSubject += 2 * subject > dropped ? 1 : 0;
     }
 
     /** Reports the number of articles in unsupported languages. */
@@ -100,7 +92,29 @@ public final class ArticleOutcomes {
         }
     }
 
-    /** Reports how many articles lost most of their text, and the option that keeps them. */
+    /**
+     * Reports all counts, including the off-topic articles and the options that keep them.
+     *
+     * @param skipped whether dropped off-topic articles were left out of the output
+     */
+    public synchronized void tell(Console console, Model model, boolean skipped) {
+        tell(console);
+        if (offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0))) {
+            long kept = offTopic - offTopicDropped;
+            console.complain(Figures.count(offTopic, "article") + " off-topic" + ": "
+                    + Figures.grouped(offTopicDropped) + (skipped ? " left out" : " emptied")
+                    + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
+                    + (offTopicDropped == 0 || !model.judgesSubject()
+                            ? ""
+                            : "; to keep them, use --keep-ids, --keep-articles-with or --any-topic"));
+        }
+        if (resumed > 0 && offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage > 0) {
+            console.complain(
+                    "these counts exclude the " + Figures.count(resumed, "record") + " of the interrupted run");
+        }
+    }
+
+    /** Reports how many articles lost most of their text. */
     public synchronized void tell(Console console) {
         tellLanguages(console);
         if (errorPages > 0) {
@@ -111,11 +125,7 @@ public final class ArticleOutcomes {
         }
         if (emptied + mostlyDropped > 0) {
             console.complain(Figures.count(emptied + mostlyDropped, "article") + " lost more than half of the text ("
-                    + Figures.grouped(emptied) + " emptied)"
-                    + (forSubject == 0
-                            ? ""
-                            : "; " + Figures.grouped(forSubject)
-                                    + " off-topic (--any-subject keeps articles that are not about geopolitics)"));
+                    + Figures.grouped(emptied) + " emptied)");
         }
     }
 }

@@ -1,40 +1,56 @@
 package org.parasift.cli.output;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
 /**
  * The output files of a resumable run. {@code NAME.resume}, next to the first file, records the number of finished records and the
- * file lengths at that point. Resuming truncates the files to those lengths, so no record is lost or repeated in any format.
+ * file lengths at that point. Resuming truncates the files to those lengths, so no record is lost or repeated in any format. A file
+ * is compressed if its name says so; checkpoints then lie between compressed blocks.
  *
  * <pre>
- * parasift 1␊ command␊ records failed␊ bytes of the first file␊ bytes of the second␊
+ * parasift 1␊ command␊ records failed [open]␊ bytes of the first file␊ bytes of the second␊
  * </pre>
  */
 public final class OutputFiles implements AutoCloseable {
     private static final String HEAD = "parasift 1";
     private static final long EVERY = 1_000_000_000L;
 
+    /** The uncompressed bytes of all files after which compressed files start a new block. */
+    private static final long BLOCK = 1 << 20;
+
     private final List<AtomicFile> files = new ArrayList<>();
     private final List<RecordOutput> outputs = new ArrayList<>();
+    private final Map<Integer, CompressedOutput> compressed = new TreeMap<>();
+    private final List<Path> paths;
     private final Path note;
     private final String command;
     private final boolean resumable;
     private final long[] base;
     private final long[] lengths;
+    private long blockStart;
+
+    /** Whether the first file ends in mid-line at the checkpoint, if it is compressed. */
+    private boolean lineOpen;
+
     private long records;
     private long failed;
     private long noted = System.nanoTime();
     private boolean finished;
 
     private OutputFiles(List<Path> paths, String command) {
+        this.paths = List.copyOf(paths);
         Path first = paths.get(0);
         this.note = first.resolveSibling(first.getFileName() + ".resume");
         this.command = command;
@@ -53,7 +69,13 @@ public final class OutputFiles implements AutoCloseable {
             for (int i = 0; i < opened.base.length; i++) {
                 AtomicFile file = AtomicFile.open(paths.get(i), opened.base[i]);
                 opened.files.add(file);
-                opened.outputs.add(new RecordOutput(file.stream(), paths.get(i).toString()));
+                String name = paths.get(i).toString();
+                OutputStream stream = file.stream();
+                CompressedOutput blocks = CompressedOutput.of(name, stream).orElse(null);
+                if (blocks != null) {
+                    opened.compressed.put(i, blocks);
+                }
+                opened.outputs.add(new RecordOutput(blocks == null ? stream : blocks, name));
             }
             if (opened.resumable && !resume) {
                 Files.deleteIfExists(opened.note);
@@ -80,6 +102,7 @@ public final class OutputFiles implements AutoCloseable {
         String[] counts = lines.get(2).split(" ", -1);
         records = Long.parseLong(counts[0]);
         failed = Long.parseLong(counts[1]);
+        lineOpen = counts.length > 2;
         for (int i = 0; i < base.length; i++) {
             base[i] = Long.parseLong(lines.get(3 + i));
             lengths[i] = base[i];
@@ -103,7 +126,14 @@ public final class OutputFiles implements AutoCloseable {
 
     /** Returns whether the content kept from an interrupted run ends in mid-line. */
     public boolean lineOpen(int file) {
-        return files.get(file).lineOpen();
+        return (file == 0 && compressed.containsKey(0))
+                ? lineOpen
+                : files.get(file).lineOpen();
+    }
+
+    /** Returns whether content was kept from an interrupted run. */
+    public boolean isContinued(int file) {
+        return base[file] > 0;
     }
 
     /** Records that all files contain the output of this many records. */
@@ -111,14 +141,44 @@ public final class OutputFiles implements AutoCloseable {
         if (finished) {
             return;
         }
+        if (!compressed.isEmpty()) {
+            long accepted = outputs.stream().mapToLong(RecordOutput::accepted).sum();
+            if (accepted - blockStart < BLOCK) {
+                return;
+            }
+            blockStart = accepted;
+            endBlocks(false);
+            lineOpen = compressed.containsKey(0)
+                    && (outputs.get(0).accepted() == 0
+                            ? lineOpen
+                            : outputs.get(0).lineOpen());
+        }
         records = allRecords;
         failed = allFailed;
         for (int i = 0; i < lengths.length; i++) {
-            lengths[i] = base[i] + outputs.get(i).accepted();
+            lengths[i] = compressed.containsKey(i)
+                    ? lengths[i]
+                    : base[i] + outputs.get(i).accepted();
         }
         if (resumable && System.nanoTime() - noted > EVERY) {
             flush();
             note();
+        }
+    }
+
+    private void endBlocks(boolean last) throws IOException {
+        flush();
+        for (Map.Entry<Integer, CompressedOutput> file : compressed.entrySet()) {
+            int i = file.getKey();
+            try {
+                lengths[i] = base[i] + file.getValue().endBlock();
+                if (last && lengths[i] == 0) {
+                    file.getValue().writeEmptyBlock();
+                }
+            } catch (IOException e) {
+                finished = true; // the lengths match no checkpoint, so none may be written
+                throw new IOException(paths.get(i) + ": " + e.getMessage(), e);
+            }
         }
     }
 
@@ -130,7 +190,8 @@ public final class OutputFiles implements AutoCloseable {
     }
 
     private void note() throws IOException {
-        StringBuilder text = new StringBuilder(HEAD + "\n" + command + "\n" + records + " " + failed + "\n");
+        StringBuilder text = new StringBuilder(
+                HEAD + "\n" + command + "\n" + records + " " + failed + (lineOpen ? " open\n" : "\n"));
         Arrays.stream(lengths).forEach(length -> text.append(length).append('\n'));
         AtomicFile.write(note, text.toString());
         noted = System.nanoTime();
@@ -141,7 +202,7 @@ public final class OutputFiles implements AutoCloseable {
         if (finished) {
             throw new IOException("interrupted");
         }
-        flush();
+        endBlocks(true);
         finished = true;
         for (AtomicFile file : files) {
             file.sync();

@@ -16,6 +16,7 @@ public final class RecordOutput {
     private final String name;
     private final ByteArrayOutputStream gathered = new ByteArrayOutputStream(ENOUGH);
     private long accepted;
+    private boolean lineOpen;
     private boolean ended;
 
     public RecordOutput(OutputStream stream, String name) {
@@ -36,6 +37,7 @@ public final class RecordOutput {
     public synchronized void write(byte[] record) throws IOException {
         gathered.writeBytes(record);
         accepted += record.length;
+        lineOpen = record.length == 0 ? lineOpen : record[record.length - 1] != '\n';
         if (gathered.size() >= ENOUGH) {
             flush();
         }
@@ -49,6 +51,11 @@ public final class RecordOutput {
     /** Returns the bytes written so far, including those still buffered. */
     synchronized long accepted() {
         return accepted;
+    }
+
+    /** Returns whether the output so far ends in mid-line. */
+    synchronized boolean lineOpen() {
+        return lineOpen;
     }
 
     public synchronized void flush() throws IOException {

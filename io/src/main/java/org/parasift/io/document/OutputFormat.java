@@ -11,7 +11,9 @@ public enum OutputFormat {
     /** The input table with its own separator, and the text cleaned. */
     CSV,
     /** The input table separated by tabs, with the text cleaned. */
-    TSV;
+    TSV,
+    /** The records of {@link #JSONL} as one JSON array. */
+    JSON;
 
     /**
      * Returns the file name suffix of this format.

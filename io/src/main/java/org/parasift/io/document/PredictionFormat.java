@@ -9,5 +9,9 @@ public enum PredictionFormat {
     /** Aligned columns for reading in a terminal. */
     TEXT,
     /** One label per line. */
-    LABELS
+    LABELS,
+    /** The rows of {@link #CSV}, separated by tabs. */
+    TSV,
+    /** The records of {@link #JSONL} as one JSON array. */
+    JSON
 }

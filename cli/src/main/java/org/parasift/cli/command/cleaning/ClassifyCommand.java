@@ -19,6 +19,7 @@ import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,8 +34,8 @@ import picocli.CommandLine.Option;
                   parasift classify article.txt
                   cat article.txt | parasift classify -
                   parasift classify article.txt --to text -m model/parasift.psm
-                  parasift classify texts.txt --from lines --to labels --threads 2 -o labels.txt
-                  parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --threads 4 --resume""")
+                  parasift classify texts.txt --from lines --to labels -o labels.txt
+                  parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --resume""")
 public final class ClassifyCommand extends BaseCommand {
     @Mixin
     private final InputOptions input = new InputOptions();
@@ -49,7 +50,7 @@ public final class ClassifyCommand extends BaseCommand {
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             description =
-                    "csv, jsonl, text, or labels: one label per line (default: jsonl if -o ends in .jsonl, otherwise csv).")
+                    "csv, tsv, jsonl, json, text, or labels: one label per line (default: from the suffix of -o, otherwise csv).")
     private PredictionFormat to = PredictionFormat.CSV;
 
     @Mixin
@@ -70,8 +71,8 @@ public final class ClassifyCommand extends BaseCommand {
     @Override
     protected int run() throws IOException {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
-        to = output.format(to, List.of(PredictionFormat.JSONL));
-        input.emptyRows = to == PredictionFormat.JSONL;
+        to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
+        input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
         MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
         input.readFor(read);
@@ -94,7 +95,10 @@ public final class ClassifyCommand extends BaseCommand {
         }
         ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(classifier));
         DocumentRun run = new DocumentRun(console, input, files, files == null);
-        int code = run.run(document -> record(cleaner, records, document), (document, record) -> out.write(record));
+        JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
+        int code = run.run(
+                document -> record(cleaner, records, document), (document, record) -> out.write(array.next(record)));
+        out.write(array.end());
         out.flush();
         run.sum();
         outcomes.tellLanguages(console);

@@ -3,6 +3,7 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import org.parasift.cli.command.options.OutputOptions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ArticleOutcomes;
+import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
@@ -34,6 +36,7 @@ import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.io.internal.write.JsonArray;
 import org.parasift.train.report.CleaningReport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -47,12 +50,13 @@ import picocli.CommandLine.Option;
                 "Writes each article without the paragraphs that the model drops. Paragraphs marked for review are"
                         + " kept. Table and JSONL output keep every input column.",
         footer = """
-                With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv or jsonl, byte \
+                With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv, json or jsonl, byte \
                 for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text.
 
                 Examples:
                   parasift clean article.txt
                   parasift clean articles.csv -o clean.csv --report removed.html
+                  parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean articles/ --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
@@ -73,7 +77,7 @@ public final class CleanCommand extends BaseCommand {
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
-            description = "text, csv, tsv or jsonl (default: from the suffix of -o, otherwise text).")
+            description = "text, csv, tsv, jsonl or json (default: from the suffix of -o, otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
 
     @Mixin
@@ -105,6 +109,32 @@ public final class CleanCommand extends BaseCommand {
                     "Leave an article unchanged if less than this fraction of its text would remain, such as 0.3.")
     private @Nullable Double least;
 
+    @Option(
+            names = "--results",
+            description =
+                    "Add each article's outcome, topic, topic probability and number of removed paragraphs as columns"
+                            + " of CSV and TSV output. JSON output always has them.")
+    private boolean results;
+
+    @Option(
+            names = "--skip-off-topic",
+            description = "Leave off-topic articles out instead of writing them without text.")
+    private boolean skipOffTopic;
+
+    @Option(
+            names = "--rejects",
+            paramLabel = "FILE",
+            description =
+                    "Write the dropped off-topic articles unchanged to FILE, in the input's format unless the suffix"
+                            + " selects another. A folder such as rejects/ gets one file per article.")
+    private @Nullable String rejectsName;
+
+    @Option(
+            names = "--csv-safe",
+            description =
+                    "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @ and are not numbers.")
+    private boolean csvSafe;
+
     @Mixin
     private final ReportOption report = new ReportOption();
 
@@ -112,15 +142,20 @@ public final class CleanCommand extends BaseCommand {
 
     private final CleaningReport summary = new CleaningReport();
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+    private @Nullable Rejects rejects;
 
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
         if (folder == null) {
             folder = output.takeFolder().orElse(null);
         }
-        to = output.format(to, List.of(OutputFormat.JSONL, OutputFormat.CSV, OutputFormat.TSV));
+        to = output.format(to, List.of(OutputFormat.values()));
+        check(!results || to != OutputFormat.TEXT, "--results requires a table (use -o FILE.csv or --to csv)");
+        check(!"-".equals(rejectsName), "--rejects requires a file or folder");
+        rejects = rejectsName == null ? null : new Rejects(spec, rejectsName);
         input.emptyRows = to != OutputFormat.TEXT;
-        List<OverwriteGuard.Output> outputs = OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--report"));
+        List<OverwriteGuard.Output> outputs =
+                OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--rejects", "--report"));
         if (folder == null && !output.toFile()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
@@ -132,13 +167,17 @@ public final class CleanCommand extends BaseCommand {
         if (inPlace) {
             Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
             check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
+            check(
+                    !skipOffTopic || rejects != null || removed != null,
+                    first + ": -o would overwrite the input, and --skip-off-topic would lose records (add --rejects)");
         }
         return new OverwriteGuard(
                 spec,
-                Set.of("--output", "--removed", "--report", "--out-dir"),
+                Set.of("--output", "--removed", "--rejects", "--report", "--out-dir"),
                 outputs,
                 inPlace,
-                folder != null && Files.isDirectory(folder));
+                (folder != null && Files.isDirectory(folder))
+                        || (rejects != null && rejects.file().isEmpty()));
     }
 
     @Override
@@ -163,23 +202,43 @@ public final class CleanCommand extends BaseCommand {
         }
         ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read))))
                 .keepAtLeast(least == null ? 0 : least);
-        List<Path> others = removed == null || OptionValues.isDash(removed) ? List.of() : List.of(removed);
         Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
-                + pages.text() + rules.text() + (least == null ? "" : " keep " + least);
-        int code;
-        if (folder == null) {
-            code = output.run(console, others, how, files -> toOne(cleaner, files));
-        } else {
-            try (OutputFolder into = OutputFolder.open(folder, to.suffix())) {
-                code = output.run(console, others, how, files -> toFolder(cleaner, files, into));
-            }
-        }
+                + pages.text() + rules.text() + (least == null ? "" : " keep " + least)
+                + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
+                + (rejects == null ? "" : " rejects " + rejectsName);
+        int code = write(cleaner, how);
         console.out().flush();
-        outcomes.tell(console);
+        outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
             report.write(console, summary.html());
         }
         return code;
+    }
+
+    private int write(ArticleCleaner cleaner, Supplier<String> how) throws IOException {
+        List<Path> others = new ArrayList<>();
+        if (removed != null && !OptionValues.isDash(removed)) {
+            others.add(removed);
+        }
+        int rejectsIndex = others.size() + (output.toFile() ? 1 : 0);
+        Optional.ofNullable(rejects).flatMap(Rejects::file).ifPresent(others::add);
+        try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
+                Rejects rejected = rejects) {
+            return output.run(console, others, how, files -> {
+                if (rejected != null) {
+                    rejected.open(files, rejectsIndex);
+                }
+                int code = into == null ? toOne(cleaner, files) : toFolder(cleaner, files, into);
+                if (rejected != null) {
+                    rejected.end();
+                }
+                return code;
+            });
+        }
+    }
+
+    private CleanedRecords newRecords() {
+        return new CleanedRecords(new CleanedRecords.Options(to, removed != null, results, csvSafe, skipOffTopic));
     }
 
     /** Returns the output for removed spans, or null without --removed. */
@@ -196,32 +255,32 @@ public final class CleanCommand extends BaseCommand {
         RecordOutput spans = spans(files);
         JoinedTexts joined =
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
-        CleanedRecords records = new CleanedRecords(to, removed != null);
-        if (records.isSequential()) {
-            scanColumns(records);
-        }
+        JsonArray array = new JsonArray(to == OutputFormat.JSON, own != null && own.isContinued(0));
+        CleanedRecords records = newRecords();
+        scanColumns(records);
         DocumentRun run = new DocumentRun(console, input, files, own == null);
         int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
                 Entry entry = cleaned.entry().get();
                 emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
-                addToReport(cleaner, document, cleaned.result());
+                finish(cleaner, document, cleaned.result());
             }
 
             @Override
             public void skip(Document document) {
                 records.skip(document, text -> text.clean(cleaner));
-                addToReport(cleaner, document, null);
+                finishedBefore(cleaner, document);
             }
 
             @Override
             public void end(Documents documents) throws IOException {
                 emit(records.end(documents.header(), documents.blank()));
+                out.write(array.end());
             }
 
             private void emit(Entry entry) throws IOException {
-                out.write(entry.text());
+                out.write(array.next(entry.text()));
                 if (spans != null) {
                     spans.write(entry.log());
                 }
@@ -233,7 +292,11 @@ public final class CleanCommand extends BaseCommand {
     }
 
     /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
-    private void scanColumns(CleanedRecords records) throws IOException {
+    private void scanColumns(@Nullable CleanedRecords records) throws IOException {
+        boolean rejectsTable = rejects != null && rejects.mayBeTable();
+        if (!rejectsTable && (records == null || !records.isSequential())) {
+            return;
+        }
         List<String> names = input.names();
         if (!names.stream()
                 .allMatch(name -> !name.equals("-")
@@ -249,30 +312,41 @@ public final class CleanCommand extends BaseCommand {
                         && FIXED_COLUMNS.contains(text.origin().format())) {
                     return;
                 }
-                records.expect(document);
+                if (records != null) {
+                    records.expect(document);
+                }
+                if (rejects != null && document instanceof Document.Text text) {
+                    rejects.expect(text);
+                }
             }
         }
     }
 
     private int toFolder(ArticleCleaner cleaner, @Nullable OutputFiles files, OutputFolder into) throws IOException {
         RecordOutput spans = spans(files);
-        boolean leave = output.resume() && spans == null;
+        boolean leave = output.resume() && spans == null && rejects == null;
+        scanColumns(null);
+        CleanedRecords selection = newRecords();
+        long[] stale = new long[1];
         DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
                         ? new Cleaned(null, () -> new Entry("", ""))
-                        : clean(cleaner, new CleanedRecords(to, removed != null), document, into.name(document)),
+                        : clean(cleaner, newRecords(), document, into.name(document)),
                 new DocumentRun.Sink<Cleaned>() {
                     @Override
                     public void write(Document document, Cleaned done) throws IOException {
                         Entry cleaned = done.entry().get();
-                        addToReport(cleaner, document, done.result());
+                        CleanedArticle result = done.result();
+                        finish(cleaner, document, result);
                         String name = into.name(document);
                         if (document instanceof Document.Text && !into.take(name)) {
                             run.fail(name + ": two records have this name (expected ids that differ)");
                             return;
                         }
-                        if (document instanceof Document.Text text && !(leave && into.has(name))) {
+                        if (result != null && selection.omits(result)) {
+                            stale[0] += into.has(name) ? 1 : 0;
+                        } else if (document instanceof Document.Text text && !(leave && into.has(name))) {
                             Optional<String> conflict = conflict(text, name);
                             if (conflict.isPresent()) {
                                 run.fail(name + ": --out-dir would overwrite " + conflict.get());
@@ -288,9 +362,13 @@ public final class CleanCommand extends BaseCommand {
                     @Override
                     public void skip(Document document) {
                         into.take(into.name(document));
-                        addToReport(cleaner, document, null);
+                        finishedBefore(cleaner, document);
                     }
                 });
+        if (stale[0] > 0) {
+            console.complain(folder + " already had " + Figures.count(stale[0], "file")
+                    + " of skipped articles; none was deleted");
+        }
         run.sum();
         return code;
     }
@@ -301,7 +379,6 @@ public final class CleanCommand extends BaseCommand {
             return new Cleaned(null, () -> records.of((Document.Failed) document));
         }
         CleanedArticle result = text.clean(cleaner);
-        outcomes.count(result);
         if (removed != null || report.isWanted()) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
@@ -310,6 +387,30 @@ public final class CleanCommand extends BaseCommand {
         }
         Entry entry = records.of(text, result, file);
         return new Cleaned(result, () -> entry);
+    }
+
+    /** Accounts for a record in input order. The result is null if the record failed or its file already existed. */
+    private void finish(ArticleCleaner cleaner, Document document, @Nullable CleanedArticle result) throws IOException {
+        if (document instanceof Document.Text text) {
+            if (result == null) {
+                finishedBefore(cleaner, document);
+                return;
+            }
+            outcomes.count(result);
+            if (rejects != null) {
+                rejects.write(text, result.isDroppedAsOffTopic(), guard);
+            }
+        }
+        addToReport(cleaner, document, result);
+    }
+
+    /** Accounts for a record that an interrupted run has written. */
+    private void finishedBefore(ArticleCleaner cleaner, Document document) {
+        outcomes.countResumed();
+        if (rejects != null && document instanceof Document.Text text) {
+            rejects.skip(text);
+        }
+        addToReport(cleaner, document, null);
     }
 
     /** Adds a record to the report, classifying it again if an interrupted run wrote it. */

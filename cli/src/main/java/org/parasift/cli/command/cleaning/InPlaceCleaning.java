@@ -47,6 +47,12 @@ final class InPlaceCleaning {
             case CSV -> origin.format() == Format.CSV;
             case TSV -> origin.format() == Format.TSV;
             case TEXT -> origin.format() == Format.TEXT || origin.format() == Format.LINES;
+            // Objects inside a wrapper are preceded by its other members.
+            case JSON ->
+                origin.format() == Format.JSONL
+                        && origin.json()
+                                .filter(json -> json.before().matches("[\\s\uFEFF\\[,]*"))
+                                .isPresent();
             // Objects inside an array or a wrapper are preceded by more than whitespace.
             case JSONL ->
                 origin.format() == Format.JSONL

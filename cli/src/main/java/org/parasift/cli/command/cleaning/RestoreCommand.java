@@ -18,6 +18,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.write.Restorer;
+import org.parasift.train.io.Decompression;
 import org.parasift.train.io.IoMessages;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
         header = "Rebuilds the input of a cleaning run.",
         description =
                 "Combines the output of 'clean' with its --removed log. Text files, and tables or JSON that were written"
-                        + " as csv, tsv or jsonl, are restored byte for byte.",
+                        + " as csv, tsv, json or jsonl, are restored byte for byte.",
         footer = """
 
                 Examples:
@@ -118,7 +119,8 @@ public final class RestoreCommand extends BaseCommand {
     private BufferedReader open(String name) throws IOException {
         try {
             InputStream in = name.equals("-") ? console.in() : Files.newInputStream(Path.of(name));
-            return new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+            return new BufferedReader(
+                    new InputStreamReader(Decompression.open(in, "", Integer.MAX_VALUE), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new IOException(IoMessages.of(name, e), e);
         }

@@ -24,8 +24,8 @@ public class SingleOutputOption {
             names = {"-o", "--output"},
             paramLabel = "FILE",
             description =
-                    "Output file, created when the run completes (default: standard output). Given a folder such as"
-                            + " out/, the file is named after the command.")
+                    "Output file, created when the run completes (default: standard output). A name ending in .gz,"
+                            + " .zst or .xz is compressed. Given a folder such as out/, the file is named after the command.")
     private @Nullable String output;
 
     @Spec(Spec.Target.MIXEE)
@@ -55,19 +55,33 @@ public class SingleOutputOption {
 
     /** Returns the format that the output name selects, unless {@code --to} was given. */
     public <F extends Enum<F>> F format(F chosen, List<F> bySuffix) {
-        if (Objects.requireNonNull(verb).commandLine().getParseResult().hasMatchedOption("--to")) {
-            return chosen;
-        }
-        String name = file().map(Path::toString).orElse("").toUpperCase(Locale.ROOT);
-        if (name.matches(".*\\.(XLS[XM]?|ODS|PARQUET)")) {
+        CommandSpec command = Objects.requireNonNull(verb);
+        return command.commandLine().getParseResult().hasMatchedOption("--to")
+                ? chosen
+                : file().flatMap(file -> format(command, file, bySuffix, "XLS[XM]?|ODS|PARQUET"))
+                        .orElse(chosen);
+    }
+
+    /**
+     * Returns the format that a file name selects, ignoring a compression suffix.
+     *
+     * @param unsupported a pattern for the upper-case suffixes that are usage errors
+     */
+    public static <F extends Enum<F>> Optional<F> format(
+            CommandSpec command, Path file, List<F> formats, String unsupported) {
+        String name = file.toString().toUpperCase(Locale.ROOT).replaceFirst("\\.(GZ|ZST|XZ)$", "");
+        if (name.matches(".*\\.(ZIP|BZ2|BR|LZ4|7Z|" + unsupported + ")")) {
             throw new ParameterException(
-                    verb.commandLine(),
-                    output + ": " + verb.name() + " cannot write this format; use a name that ends in .csv or .jsonl");
+                    command.commandLine(),
+                    file + ": " + command.name() + " cannot write this format; use a name that ends in .csv or .jsonl,"
+                            + " and .gz, .zst or .xz to compress");
         }
-        return bySuffix.stream()
-                .filter(format -> name.endsWith("." + format.name()))
-                .findFirst()
-                .orElse(chosen);
+        String usual = name.replaceFirst("\\.(NDJSON|JL)$", ".JSONL")
+                .replaceFirst("\\.TAB$", ".TSV")
+                .replaceFirst("\\.TXT$", ".TEXT");
+        return formats.stream()
+                .filter(format -> usual.endsWith("." + format.name()))
+                .findFirst();
     }
 
     private Optional<Path> folder() {
@@ -86,7 +100,7 @@ public class SingleOutputOption {
         OptionSpec form = verb.findOption("--to");
         Object value = form == null ? "" : form.getValue();
         String to = value.toString().toLowerCase(Locale.ROOT);
-        return verb.name() + "." + (List.of("csv", "tsv", "jsonl").contains(to) ? to : "txt");
+        return verb.name() + "." + (List.of("csv", "tsv", "jsonl", "json").contains(to) ? to : "txt");
     }
 
     /** Creates the output folder if one was named. */

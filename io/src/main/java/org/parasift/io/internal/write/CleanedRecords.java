@@ -18,18 +18,43 @@ import org.parasift.train.io.TableRow;
 /** Formats the cleaned records of one output, and their lines in the log of removed text. */
 public final class CleanedRecords {
     private final OutputFormat format;
+    private final boolean json;
     private final boolean logged;
+    private final boolean skipOffTopic;
     private final @Nullable CleanedTable table;
 
     /** The output for one record, and its log line if one was requested. */
     public record Entry(String text, String log) {}
 
+    /**
+     * The settings of an output. For {@link OutputFormat#JSON}, the caller joins the lines with a {@link JsonArray}.
+     *
+     * @param format the output format
+     * @param logged whether to format log lines
+     * @param results whether tables get columns for each article's results
+     * @param csvSafe whether to escape table values that a spreadsheet would evaluate
+     * @param skipOffTopic whether to leave out articles that are {@linkplain CleanedArticle#isDroppedAsOffTopic dropped as off-topic}
+     */
+    public record Options(
+            OutputFormat format, boolean logged, boolean results, boolean csvSafe, boolean skipOffTopic) {}
+
     public CleanedRecords(OutputFormat format, boolean logged) {
-        this.format = format;
-        this.logged = logged;
+        this(new Options(format, logged, false, false, false));
+    }
+
+    public CleanedRecords(Options options) {
+        this.format = options.format();
+        this.json = format == OutputFormat.JSONL || format == OutputFormat.JSON;
+        this.logged = options.logged();
+        this.skipOffTopic = options.skipOffTopic();
         this.table = format == OutputFormat.CSV || format == OutputFormat.TSV
-                ? new CleanedTable(format == OutputFormat.TSV)
+                ? new CleanedTable(format == OutputFormat.TSV, options.results(), options.csvSafe())
                 : null;
+    }
+
+    /** Returns whether an article is left out of the output. */
+    public boolean omits(CleanedArticle result) {
+        return skipOffTopic && result.isDroppedAsOffTopic();
     }
 
     /** Returns whether records must be formatted in order on one thread, because the first one defines the header. */
@@ -42,28 +67,27 @@ public final class CleanedRecords {
         if (table != null) {
             return rows(table, text, result, file);
         }
+        if (omits(result)) {
+            return new Entry("", logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
+        }
         String rest = result.text();
-        boolean json = format == OutputFormat.JSONL;
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
-        JsonWriter ours =
-                JsonRecords.withArticleResult(JsonRecords.ok(text).put("removed", result.removedCount()), result);
         return new Entry(
-                json ? JsonRecords.done(text, Optional.of(rest), ours) : plain,
+                json ? JsonRecords.cleaned(text, rest, result) : plain,
                 logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
     }
 
     /** Formats a record that could not be read. Table rows are passed through. */
     public Entry of(Document.Failed failure) {
         if (table == null) {
-            boolean json = format == OutputFormat.JSONL;
             return new Entry(
                     json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
                     logged ? RemovedRecord.failed(failure, json) : "");
         }
         StringBuilder out = new StringBuilder(begin(failure));
         for (TableRow row : failure.rows()) {
-            out.append(table.inOrder(row, table.line(row, null, failure.id())));
+            out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
         }
         return new Entry(
                 out.toString(), logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
@@ -127,7 +151,7 @@ public final class CleanedRecords {
             String cell = paragraphs.isEmpty()
                     ? rest
                     : paragraphs.get(i) >= 0 && result.isRemoved(paragraphs.get(i)) ? "" : null;
-            String line = into.line(rows.get(i), cell, where);
+            String line = omits(result) ? "" : into.line(rows.get(i), cell, result, where);
             out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
         }
         if (!logged) {
@@ -140,29 +164,39 @@ public final class CleanedRecords {
                         file,
                         text.origin().encoding())
                 .put("written", out.length());
+        if (omits(result)) {
+            log.putJson("omitted", "true");
+        }
         // A table that was not text, such as a workbook, is restored in the output format.
         boolean converted =
                 !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
         byte[] source = converted
                 ? rows.stream()
-                        .map(row -> into.line(row, null, where))
-                        .collect(Collectors.joining("", head, ""))
+                        .map(row -> into.plainLine(row, where))
+                        .collect(Collectors.joining("", head.isEmpty() ? "" : into.plainHeader(), ""))
                         .getBytes(StandardCharsets.UTF_8)
                 : RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));
         String cell = CleanedTable.quote(rest, into.separator());
         String written = out.toString();
         int end = start + cell.length();
+        int resultsEnd = written.length() - rows.get(0).header().lineEnd().length();
+        int resultsStart = resultsEnd - into.resultsLength(result);
         // Usually the spans are enough to rebuild the row. Otherwise the log holds its bytes.
         boolean rebuilds = written.startsWith(cell, start)
+                && end <= resultsStart
                 && Arrays.equals(
                         source,
                         (written.substring(0, start)
                                         + CleanedTable.quote(text.article().text(), into.separator())
-                                        + written.substring(end))
+                                        + written.substring(end, resultsStart)
+                                        + written.substring(resultsEnd))
                                 .getBytes(RemovedRecord.charset(text)));
         if (rebuilds) {
             log.putJson("cell", List.of(start, end).toString()).put("separator", String.valueOf(into.separator()));
+            if (resultsStart < resultsEnd) {
+                log.putJson("results", List.of(resultsStart, resultsEnd).toString());
+            }
         } else {
             log.put("source", Base64.getEncoder().encodeToString(source));
         }

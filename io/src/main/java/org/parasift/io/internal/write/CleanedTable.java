@@ -1,16 +1,20 @@
 package org.parasift.io.internal.write;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.io.MalformedDataException;
@@ -18,9 +22,15 @@ import org.parasift.train.io.TableRow;
 
 /** Formats records as the rows of one table, whose header comes from the first record. Not thread-safe. */
 final class CleanedTable {
-    private static final int MOST_COLUMNS = 10_000;
+    private static final int MAX_COLUMNS = 10_000;
+
+    /** The columns that hold an article's results. Those of an earlier run are overwritten. */
+    private static final List<String> RESULTS =
+            List.of("parasift_outcome", "parasift_topic", "parasift_topic_probability", "parasift_removed");
 
     private final boolean tabs;
+    private final boolean withResults;
+    private final boolean safe;
     private TableRow.@Nullable Header header;
     private List<String> keys = List.of();
     private char separator = ',';
@@ -33,11 +43,13 @@ final class CleanedTable {
 
     private long next;
 
-    CleanedTable(boolean tabs) {
+    CleanedTable(boolean tabs, boolean withResults, boolean safe) {
         this.tabs = tabs;
+        this.withResults = withResults;
+        this.safe = safe;
     }
 
-    /** Returns the rows of a record, making one up if it is not from a table. */
+    /** Returns the rows of a record, creating one if it is not from a table. */
     static List<TableRow> rows(Document document) {
         if (!(document instanceof Document.Text text)) {
             return ((Document.Failed) document).rows();
@@ -56,7 +68,7 @@ final class CleanedTable {
     void expect(Document document) {
         for (TableRow row : rows(document).stream().limit(1).toList()) {
             List<String> own = row.header().keys();
-            for (int i = 0; i < own.size() && expected.size() < MOST_COLUMNS; i++) {
+            for (int i = 0; i < own.size() && expected.size() < MAX_COLUMNS; i++) {
                 if (i != row.header().text()) {
                     expected.add(own.get(i));
                 }
@@ -105,19 +117,66 @@ final class CleanedTable {
         header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
         keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
-        return first.byteOrderMark() + join(names) + first.lineEnd();
+        return first.byteOrderMark() + format(names, RESULTS);
     }
 
-    /** Formats a row, replacing its text unless {@code text} is null. */
-    String line(TableRow row, @Nullable String text, String where) {
+    /** Returns the header line without result columns or escapes. */
+    String plainHeader() {
         TableRow.Header target = Objects.requireNonNull(header);
-        List<String> cells = row.header().names().equals(target.names())
-                ? new ArrayList<>(row.cells())
-                : aligned(row, target, where);
+        return target.byteOrderMark() + join(target.names()) + target.lineEnd();
+    }
+
+    /** Formats a row with its original values only. */
+    String plainLine(TableRow row, String where) {
+        return join(cells(row, where)) + Objects.requireNonNull(header).lineEnd();
+    }
+
+    /** Formats a row, replacing its text unless {@code text} is null. The result is null for an unreadable record. */
+    String line(TableRow row, @Nullable String text, @Nullable CleanedArticle result, String where) {
+        List<String> cells = cells(row, where);
         if (text != null) {
-            cells.set(target.text(), text);
+            cells.set(Objects.requireNonNull(header).text(), text);
         }
-        return join(cells) + target.lineEnd();
+        return format(cells, result == null ? List.of("error", "", "", "") : results(result));
+    }
+
+    /** Returns the length of the result columns at the end of an article's line, including their separators. */
+    int resultsLength(CleanedArticle result) {
+        return withResults ? 1 + join(results(result)).length() : 0;
+    }
+
+    private static List<String> results(CleanedArticle result) {
+        OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
+        return List.of(
+                result.outcome().field(),
+                result.topic().map(topic -> topic.status().field()).orElse(""),
+                probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "",
+                Integer.toString(result.removedCount()));
+    }
+
+    private List<String> cells(TableRow row, String where) {
+        TableRow.Header target = Objects.requireNonNull(header);
+        return row.header().names().equals(target.names()) ? new ArrayList<>(row.cells()) : aligned(row, target, where);
+    }
+
+    private String format(List<String> cells, List<String> results) {
+        if (withResults) {
+            // A malformed row may be too short or too long; the results still go under their names.
+            cells.addAll(Collections.nCopies(Math.max(0, keys.size() - cells.size()), ""));
+            int end = keys.size();
+            for (int i = 0; i < RESULTS.size(); i++) {
+                int earlier = keys.indexOf(RESULTS.get(i));
+                if (earlier < 0) {
+                    cells.add(end++, results.get(i));
+                } else {
+                    cells.set(earlier, results.get(i));
+                }
+            }
+        }
+        if (safe) {
+            cells.replaceAll(Csv::safeUnlessNumber);
+        }
+        return join(cells) + Objects.requireNonNull(header).lineEnd();
     }
 
     /** Returns the offset of the text cell in the line of a row that has this table's columns. */

@@ -42,6 +42,24 @@ public final class JsonRecords {
         return ours;
     }
 
+    /** Formats a cleaned record with its results. */
+    static String cleaned(Document.Text document, String text, CleanedArticle result) {
+        return done(
+                document,
+                Optional.of(text),
+                withArticleResult(ok(document).put("removed", result.removedCount()), result));
+    }
+
+    /** Formats a record without changes or results. One that is neither an object nor a row has its id and text. */
+    static String original(Document.Text document) {
+        return document.origin()
+                .json()
+                .map(json -> json.line() + "\n")
+                .orElseGet(() -> CleanedTable.rows(document).stream()
+                        .map(row -> of(row) + "\n")
+                        .collect(Collectors.joining()));
+    }
+
     /** Formats a processed record, replacing its text if one is given. */
     public static String done(Document.Text document, Optional<String> text, JsonWriter ours) {
         Optional<JsonObject> json = document.origin().json();

@@ -87,11 +87,21 @@ final class OriginalText {
         int start = record.path("cell").path(0).asInt();
         int end = record.path("cell").path(1).asInt();
         String separator = record.path("separator").asText();
-        if (start < 0 || end < start || end > row.length() || separator.length() != 1) {
+        int resultsStart = record.path("results").path(0).asInt(end);
+        int resultsEnd = record.path("results").path(1).asInt(end);
+        if (start < 0
+                || end < start
+                || resultsStart < end
+                || resultsEnd < resultsStart
+                || resultsEnd > row.length()
+                || separator.length() != 1) {
             throw new MalformedDataException(0, "a row without the expected text column");
         }
         String text = of(record, CleanedTable.unquote(row.substring(start, end)));
-        return row.substring(0, start) + CleanedTable.quote(text, separator.charAt(0)) + row.substring(end);
+        return row.substring(0, start)
+                + CleanedTable.quote(text, separator.charAt(0))
+                + row.substring(end, resultsStart)
+                + row.substring(resultsEnd);
     }
 
     /** Returns the offset after the string that begins at {@code start}. */

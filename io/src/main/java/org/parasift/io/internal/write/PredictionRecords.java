@@ -3,6 +3,8 @@ package org.parasift.io.internal.write;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
@@ -26,18 +28,17 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     /** Returns the header line, or an empty string if the format has none. */
     public String header() {
-        return format == PredictionFormat.CSV
+        return format == PredictionFormat.CSV || format == PredictionFormat.TSV
                 ? withReason(
-                        Csv.line("article", "index", "start", "end", "label", "probability", "decision", "text"),
-                        "reason")
+                        row("article", "index", "start", "end", "label", "probability", "decision", "text"), "reason")
                 : "";
     }
 
     /** Formats the predictions for an article. */
     public String of(Document.Text text, CleanedArticle result) {
         return switch (format) {
-            case CSV -> csv(text, result);
-            case JSONL -> json(text, result);
+            case CSV, TSV -> csv(text, result);
+            case JSONL, JSON -> json(text, result);
             case TEXT -> aligned(text, result);
             case LABELS -> labels(result.verdicts());
         };
@@ -46,8 +47,8 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     /** Formats a record that could not be read. */
     public String of(Document.Failed failure) {
         return switch (format) {
-            case CSV -> withReason(Csv.line(safe(failure.id()), "", "", "", "", "", ERROR, safe(failure.reason())), "");
-            case JSONL -> JsonRecords.failed(failure.id(), failure.reason());
+            case CSV, TSV -> withReason(row(safe(failure.id()), "", "", "", "", "", ERROR, safe(failure.reason())), "");
+            case JSONL, JSON -> JsonRecords.failed(failure.id(), failure.reason());
             case TEXT -> failure.id() + "\n       ERROR   " + failure.reason() + "\n\n";
             case LABELS -> ERROR + "\n";
         };
@@ -55,13 +56,22 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
 
     /** Formats a line with an extra column for the phrase rule that applied. */
     private String withReason(String line, String reason) {
-        return !reasons ? line : line.substring(0, line.length() - 1) + "," + Csv.line(reason);
+        String separator = format == PredictionFormat.TSV ? "\t" : ",";
+        return !reasons ? line : line.substring(0, line.length() - 1) + separator + row(reason);
+    }
+
+    private String row(Object... values) {
+        return format == PredictionFormat.TSV
+                ? Stream.of(values)
+                        .map(value -> CleanedTable.quote(value.toString(), '\t'))
+                        .collect(Collectors.joining("\t", "", "\n"))
+                : Csv.line(values);
     }
 
     private String csv(Document.Text document, CleanedArticle result) {
         StringBuilder lines = new StringBuilder();
         for (Verdict verdict : result.verdicts()) {
-            String line = Csv.line(
+            String line = row(
                     safe(document.id()),
                     verdict.paragraph().index(),
                     verdict.paragraph().start(),
@@ -146,7 +156,6 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private String safe(String value) {
-        boolean runs = csvSafe && !value.isEmpty() && "=+-@\t\r\n＝＋－＠".indexOf(value.charAt(0)) >= 0;
-        return runs ? "'" + value : value;
+        return csvSafe ? Csv.safe(value) : value;
     }
 }

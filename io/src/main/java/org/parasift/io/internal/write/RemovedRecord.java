@@ -22,15 +22,15 @@ import org.parasift.train.io.TableRow;
  *  "probability": 0.997585, "reason": "repeats earlier text", "text": "Read more …␊"}]}
  * </pre>
  *
- * {@code kept} and {@code original} count UTF-16 chars, a byte order mark among them; {@code start} and {@code end} are
- * offsets into the original. With JSONL as output there is {@code "to": "jsonl"}, and of a record that was JSONL before
- * {@code at} says where in its line the text stood and where the line's object ended: start, end, last brace, length.
- * {@code encoding} names the charset of input that was not UTF-8.
- * {@code before}, {@code lineEnd} and {@code literal} are there where the usual ones would not be right. A record that
- * could not be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}.
+ * {@code kept} and {@code original} count UTF-16 chars, including a byte order mark; {@code start} and {@code end} are
+ * offsets into the original. JSON output adds {@code "to": "jsonl"} and, for JSON input, {@code at}: the start and end of the
+ * text in its line, the offset of the last brace, and the line's length. {@code encoding} names the charset of input that was
+ * not UTF-8. {@code before}, {@code lineEnd} and {@code literal} appear if they differ from the default. A record that could not
+ * be processed has {@code "status": "error"} and, if it was a line, its bytes in Base64 as {@code source}. A record that was left
+ * out of the output has {@code omitted} and {@code source}.
  *
  * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
- * text in it; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
+ * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
  * replaced {@code parasift} field.
  */
 public final class RemovedRecord {
@@ -68,6 +68,17 @@ public final class RemovedRecord {
             putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
         }
         return line + "\n";
+    }
+
+    /** Formats the log line of an article that is left out of text or JSON output. */
+    static String omitted(Document.Text text, List<RemovedSpan> spans, String file, boolean asJson) {
+        boolean whole = asJson || text.origin().format() == Format.TEXT;
+        byte[] source = whole ? source(text) : text.article().text().getBytes(StandardCharsets.UTF_8);
+        return spans(text, spans, 0, file, whole ? text.origin().encoding() : "")
+                        .put("written", 0)
+                        .putJson("omitted", "true")
+                        .put("source", Base64.getEncoder().encodeToString(source))
+                + "\n";
     }
 
     /** Returns the fields that all output formats share. */

@@ -25,6 +25,7 @@ public final class Restorer {
     private final String cleaned;
     private final Consumer<String> onLost;
     private long number;
+    private boolean inArray;
 
     /** The charset of the last record, which also applies to the blank lines after it. */
     private String encoding = "UTF-8";
@@ -64,7 +65,7 @@ public final class Restorer {
                 throw mismatch("a line without the name of a file");
             }
             try {
-                String kept = Files.readString(file);
+                String kept = record.has("omitted") ? "" : Files.readString(file);
                 sink.write(name, original(record, isJson(record) ? kept.replaceFirst("\n\\z", "") : kept));
             } catch (MalformedDataException e) {
                 throw mismatch(String.valueOf(e.getMessage()));
@@ -82,7 +83,7 @@ public final class Restorer {
             for (JsonNode record = next(); record != null; record = next()) {
                 boolean table = record.has("written");
                 String text = isJson(record)
-                        ? line(kept)
+                        ? object(kept)
                         : chars(kept, record.path(table ? "written" : "kept").asInt());
                 if (text == null) {
                     throw mismatch("the cleaned file has too few lines");
@@ -91,12 +92,23 @@ public final class Restorer {
                     out.write("", original(record, text));
                 }
             }
-            if (kept.read() >= 0) {
+            String last = line(kept);
+            if (kept.read() >= 0 || !(inArray ? "]".equals(last) : last == null || last.equals("[]"))) {
                 throw mismatch("the cleaned file is too long");
             }
         } catch (MalformedDataException e) {
             throw mismatch(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Reads the next line of JSONL, or the next element of a {@link JsonArray}. */
+    private @Nullable String object(BufferedReader kept) throws IOException {
+        String line = line(kept);
+        if (!inArray && "[".equals(line)) {
+            inArray = true;
+            line = line(kept);
+        }
+        return inArray && line != null && line.endsWith(",") ? line.substring(0, line.length() - 1) : line;
     }
 
     private byte[] original(JsonNode record, String kept) {

@@ -1,0 +1,118 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.OriginalRecords;
+import picocli.CommandLine.Model.CommandSpec;
+
+/**
+ * Writes off-topic articles unchanged for {@code --rejects}. A file has the format that its name selects, or else that of the first
+ * article. A folder gets one file per article.
+ */
+final class Rejects implements Closeable {
+    private static final String UNSUPPORTED = "XLS[XM]?|ODS|PARQUET|X?HTML?|XML|RSS|ATOM|WARC|WET|MHT(ML)?|EML";
+
+    private final Path path;
+    private final boolean isFolder;
+    private final @Nullable OutputFormat named;
+    private @Nullable OutputFolder folder;
+    private @Nullable OriginalRecords records;
+    private RecordOutput out = new RecordOutput(OutputStream.nullOutputStream(), "");
+    private JsonArray array = new JsonArray(false, false);
+
+    Rejects(CommandSpec command, String name) {
+        path = Path.of(name);
+        isFolder = OptionValues.isFolder(name) || Files.isDirectory(path);
+        named = isFolder
+                ? null
+                : SingleOutputOption.format(command, path, List.of(OutputFormat.values()), UNSUPPORTED)
+                        .orElse(null);
+    }
+
+    /** Returns the file, or empty for a folder. */
+    Optional<Path> file() {
+        return isFolder ? Optional.empty() : Optional.of(path);
+    }
+
+    /** Opens the folder, or takes the file's output from {@code files} at the given index. */
+    void open(@Nullable OutputFiles files, int index) throws IOException {
+        if (isFolder || files == null) {
+            folder = OutputFolder.open(path, "");
+        } else {
+            out = files.out(index);
+            array = new JsonArray(named == OutputFormat.JSON, files.isContinued(index));
+        }
+    }
+
+    /** Returns whether the file may be a table, whose columns should be announced with {@link #expect}. */
+    boolean mayBeTable() {
+        return !isFolder && (named == null || named == OutputFormat.CSV || named == OutputFormat.TSV);
+    }
+
+    void expect(Document.Text text) {
+        records(text).expect(text);
+    }
+
+    /** Receives every article in order, since a table gets its header even if none is rejected. */
+    void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
+        if (folder == null) {
+            out.write(array.next(records(text).next(text, rejected)));
+        } else if (rejected) {
+            copy(text, folder, guard);
+        }
+    }
+
+    private void copy(Document.Text text, OutputFolder into, OverwriteGuard guard) throws IOException {
+        Format input = text.origin().format();
+        Path source = Path.of(text.origin().file());
+        boolean wholeFile = (input == Format.HTML || input == Format.MHTML) && Files.isRegularFile(source);
+        OutputFormat format = OriginalRecords.closestTo(input);
+        String name = wholeFile ? text.origin().folder() + source.getFileName() : into.name(text) + format.suffix();
+        Optional<String> conflict =
+                into.take(name) ? guard.conflict(path.resolve(name)) : Optional.of("another record");
+        if (conflict.isPresent()) {
+            throw new IOException(name + ": --rejects would overwrite " + conflict.get());
+        }
+        into.write(name, wholeFile ? Files.readAllBytes(source) : OriginalRecords.file(text, format));
+    }
+
+    /** Skips an article that an interrupted run has finished. */
+    void skip(Document.Text text) {
+        records(text).next(text, false);
+    }
+
+    void end() throws IOException {
+        out.write(array.end());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (folder != null) {
+            folder.close();
+        }
+    }
+
+    private OriginalRecords records(Document.Text first) {
+        if (records == null) {
+            records = new OriginalRecords(
+                    named == null ? OriginalRecords.closestTo(first.origin().format()) : named);
+        }
+        return records;
+    }
+}

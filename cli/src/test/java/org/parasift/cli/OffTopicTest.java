@@ -1,0 +1,148 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.Samples.FOOTBALL;
+import static org.parasift.cli.Samples.TALKS;
+import static org.parasift.cli.Samples.TEASER;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.cli.command.ExitCode;
+
+/** Finding, leaving out and keeping the articles that the topic filter drops. */
+class OffTopicTest {
+    @TempDir
+    Path root;
+
+    @Test
+    void resultsAreTheLastColumns() {
+        String out =
+                clean(Samples.csv() + "d,news\r\n", "--to", "csv", "--results").out();
+        assertThat(out)
+                .startsWith(
+                        "id,topic,text,parasift_outcome,parasift_topic,parasift_topic_probability,parasift_removed\r\n")
+                .containsPattern(
+                        "\",usual,on-topic,(0\\.9\\d{5}|1\\.000000),1\r\nb,news,,emptied,off-topic,0\\.0\\d{5},4\r\nc,")
+                .endsWith("d,news,,error,,,\r\n");
+    }
+
+    @Test
+    void resultsOfAnEarlierRunAreReplaced() {
+        String once = clean(Samples.csv(), "--to", "csv", "--results").out();
+        String twice = clean(once, "--to", "csv", "--results").out();
+        assertThat(twice.lines().findFirst()).isEqualTo(once.lines().findFirst());
+        assertThat(twice).endsWith(",0\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "out.csv --results",
+                "out.tsv.gz --results --skip-off-topic",
+                "out.json",
+                "out.json.zst --skip-off-topic",
+                "out.jsonl --skip-off-topic"
+            })
+    void restoreRebuildsTheInput(String arguments) {
+        String interleaved = "article,paragraph,text\n" + paragraph("b", FOOTBALL, 0) + paragraph("a", TALKS, 0)
+                + paragraph("b", FOOTBALL, 1) + paragraph("a", TALKS, 1);
+        Path out = root.resolve(arguments.split(" ", -1)[0]);
+        Path log = root.resolve("log.jsonl.gz");
+        for (String input : List.of(Samples.csv(), Samples.jsonl(), Samples.line("b", FOOTBALL), interleaved)) {
+            List<Object> words = new ArrayList<>(List.of("-o", out, "--removed", log));
+            words.addAll(List.of(arguments.split(" ", -1)).subList(1, arguments.split(" ", -1).length));
+            assertThat(clean(input, words.toArray()).code()).isZero();
+            assertThat(Run.in(root, "", "restore", out, "--removed", log).out()).isEqualTo(input);
+        }
+    }
+
+    private static String paragraph(String id, String story, int index) {
+        return id + "," + index + ",\"" + story.lines().toList().get(index) + "\"\n";
+    }
+
+    @Test
+    void theLogNeedsNoCopyOfARowWithResults() throws IOException {
+        clean(Samples.csv(), "--to", "csv", "--results", "--removed", root.resolve("log"));
+        assertThat(Files.readAllLines(root.resolve("log")).get(2))
+                .contains("\"results\": [")
+                .doesNotContain("source");
+    }
+
+    @Test
+    void skippedArticlesGoToTheRejectsUnchanged() {
+        Path rejects = root.resolve("rejects");
+        Run run = clean(Samples.csv(), "--to", "csv", "--skip-off-topic", "--rejects", rejects);
+        assertThat(run.out())
+                .isEqualTo("id,topic,text\r\na,news,\"" + TALKS + "\n\"\r\nc,news,\"" + TALKS + "\n\"\r\n");
+        assertThat(run.err())
+                .containsPattern(
+                        "1 article off-topic.*: 1 left out; to keep them, use --keep-ids, --keep-articles-with");
+        assertThat(rejects).content().isEqualTo("id,topic,text\r\n" + Samples.row("b", FOOTBALL));
+        run = clean(Samples.jsonl(), "--to", "csv", "--rejects", rejects);
+        assertThat(run.out()).isEqualTo(clean(Samples.jsonl(), "--to", "csv").out());
+        assertThat(rejects).content().isEqualTo(Samples.line("b", FOOTBALL));
+    }
+
+    @Test
+    void aFolderOfRejectsHasCopiesOfTheFiles() throws IOException {
+        Path in = Files.createDirectories(root.resolve("in/site"));
+        Files.writeString(in.resolve("a.txt"), TALKS);
+        Files.writeString(in.resolve("b.txt"), "\uFEFF" + FOOTBALL);
+        Files.writeString(
+                in.resolve("c.html"),
+                "<html><body><article><p>" + FOOTBALL.replace("\n", "<p>") + "</article></body></html>");
+        Path out = root.resolve("out");
+        Path log = root.resolve("log");
+        Run run = Run.in(
+                root,
+                "",
+                "clean",
+                root.resolve("in"),
+                "--out-dir",
+                out,
+                "--skip-off-topic",
+                "--rejects",
+                root + "/rejects/",
+                "--removed",
+                log);
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(out.resolve("site").toFile().list()).containsExactly("a.txt");
+        assertThat(root.resolve("rejects/site").toFile().list()).containsExactlyInAnyOrder("b.txt", "c.html");
+        assertThat(root.resolve("rejects/site/b.txt")).hasSameBinaryContentAs(in.resolve("b.txt"));
+        assertThat(root.resolve("rejects/site/c.html")).hasSameBinaryContentAs(in.resolve("c.html"));
+        Run.in(root, "", "restore", out, "--removed", log, "--out-dir", root.resolve("again"));
+        assertThat(root.resolve("again/site/b.txt")).hasSameBinaryContentAs(in.resolve("b.txt"));
+    }
+
+    @Test
+    void noInputIsLost() throws IOException {
+        Path in = Files.writeString(root.resolve("in.csv"), Samples.csv());
+        Path out = root.resolve("out.csv");
+        for (List<Object> words : List.of(
+                List.<Object>of("clean", in, "-o", out, "--rejects", in),
+                List.<Object>of("clean", in, "-o", out, "--rejects", out),
+                List.<Object>of("clean", in, "-o", in, "--skip-off-topic"))) {
+            Run run = Run.in(root, "", words.toArray());
+            assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
+            assertThat(run.err()).contains("would overwrite");
+        }
+        assertThat(in).content().isEqualTo(Samples.csv());
+        assertThat(Run.in(root, "", "clean", in, "-o", in, "--skip-off-topic", "--rejects", out)
+                        .code())
+                .isZero();
+        assertThat(out).content().contains(FOOTBALL + "\n" + TEASER);
+    }
+
+    private Run clean(String input, Object... options) {
+        List<Object> words = new ArrayList<>(List.of("clean", "-"));
+        words.addAll(List.of(options));
+        return Run.in(root, input, words.toArray());
+    }
+}

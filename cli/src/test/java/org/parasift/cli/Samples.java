@@ -1,0 +1,38 @@
+package org.parasift.cli;
+
+import org.parasift.train.io.JsonObject;
+
+/** Synthetic articles whose results with the built-in model are clear. */
+final class Samples {
+    static final String TEASER = "Sign up for our morning newsletter";
+
+    static final String TALKS = """
+            Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.
+            The swap was mediated by Turkey, whose foreign minister urged the two sides to agree on a ceasefire.
+            NATO allies will discuss further military aid and new sanctions against Moscow at a summit next week.""";
+
+    static final String FOOTBALL = """
+            The striker scored twice in the second half as United beat City 3-1 in the league on Saturday.
+            The coach praised his goalkeeper, who saved a penalty in the last minute of the match.
+            The team will play the cup final at the stadium next week, and tickets for the game are sold out.""";
+
+    private Samples() {}
+
+    /** Returns an on-topic article, an off-topic one and another on-topic one, each followed by a teaser. */
+    static String csv() {
+        return "id,topic,text\r\n" + row("a", TALKS) + row("b", FOOTBALL) + row("c", TALKS);
+    }
+
+    static String row(String id, String story) {
+        return id + ",news,\"" + story + "\n" + TEASER + "\"\r\n";
+    }
+
+    /** Returns the articles of {@link #csv} as JSONL. */
+    static String jsonl() {
+        return line("a", TALKS) + line("b", FOOTBALL) + line("c", TALKS);
+    }
+
+    static String line(String id, String story) {
+        return "{\"id\":\"" + id + "\", \"n\":1.50, \"text\":" + JsonObject.quote(story + "\n" + TEASER) + "}\n";
+    }
+}

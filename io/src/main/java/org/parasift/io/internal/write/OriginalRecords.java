@@ -1,0 +1,68 @@
+package org.parasift.io.internal.write;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.train.io.TableRow;
+
+/** Formats a selection of the input records without cleaning them. Not thread-safe. */
+public final class OriginalRecords {
+    private final OutputFormat format;
+    private final @Nullable CleanedTable table;
+
+    public OriginalRecords(OutputFormat format) {
+        this.format = format;
+        this.table = format == OutputFormat.CSV || format == OutputFormat.TSV
+                ? new CleanedTable(format == OutputFormat.TSV, false, false)
+                : null;
+    }
+
+    /** Returns the output format that is closest to an input format. */
+    public static OutputFormat closestTo(Format input) {
+        return switch (input) {
+            case TEXT, LINES -> OutputFormat.TEXT;
+            case CSV, XLSX -> OutputFormat.CSV;
+            case TSV -> OutputFormat.TSV;
+            default -> OutputFormat.JSONL;
+        };
+    }
+
+    /** Returns a file that holds only one record. A text file keeps its charset. */
+    public static byte[] file(Document.Text text, OutputFormat format) {
+        return format == OutputFormat.TEXT
+                ? RemovedRecord.source(text)
+                : new OriginalRecords(format).next(text, true).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Reserves table columns for the fields of a record that will be passed later. */
+    public void expect(Document document) {
+        if (table != null) {
+            table.expect(document);
+        }
+    }
+
+    /** Returns the table header if this is the first record, and the record itself if it is selected. */
+    public String next(Document.Text text, boolean selected) {
+        if (table != null) {
+            return rows(table, text, selected);
+        }
+        if (!selected) {
+            return "";
+        }
+        String plain = text.article().text();
+        return format != OutputFormat.TEXT ? JsonRecords.original(text) : plain.endsWith("\n") ? plain : plain + "\n";
+    }
+
+    private static String rows(CleanedTable table, Document.Text text, boolean selected) {
+        List<TableRow> rows = CleanedTable.rows(text);
+        String header = table.begin(rows.get(0).header(), text.origin().format() == Format.TSV);
+        return rows.stream()
+                .filter(row -> selected)
+                .map(row -> table.plainLine(row, text.origin().file() + ": " + text.id()))
+                .collect(Collectors.joining("", header, ""));
+    }
+}
