@@ -40,15 +40,12 @@ public final class ContextRows {
      * @param article the article, including any Markdown syntax if the model has layout features
      */
     public void open(Article article) {
-        scorer.forget();
-        layout = scorer.readsLayout() ? new Layout(article) : null;
-        if (layout != null) {
-            scorer.set(layout);
-        }
+        layout = pipeline.preprocessor.prepare(article) instanceof Layout prepared ? prepared : null;
+        scorer.reset(layout);
         page.open(
                 layout == null ? article : layout.article(),
-                pipeline.extractor().tokenizer());
-        scorer.read(pipeline.extractor(), page, first.trees(), first.smoothing());
+                pipeline.scoring.extractor().tokenizer());
+        scorer.read(pipeline.scoring.extractor(), page, first.trees(), first.smoothing());
     }
 
     /**
@@ -58,7 +55,7 @@ public final class ContextRows {
      * @return the values in the order of {@link Model#secondColumns}, valid until the next call
      */
     public float[] row(int paragraph) {
-        return scorer.row(pipeline.extractor(), page, group(paragraph));
+        return scorer.row(pipeline.scoring.extractor(), page, group(paragraph));
     }
 
     /**

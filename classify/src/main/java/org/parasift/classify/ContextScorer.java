@@ -41,8 +41,10 @@ final class ContextScorer {
     /** Whether {@link #context} is that of the open text. */
     private boolean described;
 
-    private int from;
-    private int end;
+    /** Whether {@link #secondScores} are those of the open text. */
+    private boolean rescored;
+
+    private double[] secondScores = {};
 
     /**
      * Creates a scorer.
@@ -77,18 +79,6 @@ final class ContextScorer {
                         && second.equals(all.subList(0, all.size() - VoiceColumns.NAMES.size())));
     }
 
-    /** Returns whether the model has {@link LayoutColumns}, so that articles must be opened as a {@link Layout}. */
-    boolean readsLayout() {
-        return layout != null;
-    }
-
-    /** Supplies the layout of the article that was just opened. */
-    void set(Layout next) {
-        if (layout != null) {
-            layout.set(next);
-        }
-    }
-
     /** Returns whether the text that was scored last is an error, bot-check or region-block page. */
     boolean isErrorPage() {
         return layout != null && layout.isErrorPage();
@@ -104,13 +94,13 @@ final class ContextScorer {
         return paragraphs > 1 || isErrorPage();
     }
 
-    /** Must be called when another text is opened. */
-    void forget() {
+    /** Starts another text, which has a layout if it was preprocessed with {@link Preprocessor#LAYOUT}. */
+    void reset(@Nullable Layout next) {
         paragraphs = 0;
-        end = 0;
+        rescored = false;
         described = false;
         if (layout != null) {
-            layout.set(null);
+            layout.set(next);
         }
     }
 
@@ -132,20 +122,27 @@ final class ContextScorer {
 
     /** Replaces the first-stage scores with those of the second stage. */
     private void scoreAgain(FeatureExtractor extractor, Page page, int paragraph, Trees second, double[] into) {
-        if (paragraph < from || paragraph >= end) {
-            if (layout != null) {
-                layout.setLegacy(second.columns().size() < width);
-            }
-            from = paragraph;
-            end = Math.min(paragraphs, from + BitSlicedTrees.ROWS);
-            for (int p = from; p < end; p++) {
-                batch[p - from] = row(extractor, page, p);
-            }
-            second.score(batch, end - from, secondScratch);
+        int count = second.outputs();
+        if (!rescored) {
+            scoreSecondStage(extractor, page, second);
         }
-        int at = (paragraph - from) * second.outputs();
-        into[0] = secondScratch.scores[at];
-        into[1] = second.outputs() > 1 ? secondScratch.scores[at + 1] : into[1] - FOREIGN_BAR;
+        into[0] = secondScores[paragraph * count];
+        into[1] = count > 1 ? secondScores[paragraph * count + 1] : into[1] - FOREIGN_BAR;
+    }
+
+    private void scoreSecondStage(FeatureExtractor extractor, Page page, Trees second) {
+        if (layout != null) {
+            layout.setLegacy(second.columns().size() < width);
+        }
+        for (int start = 0; start < paragraphs; start += BitSlicedTrees.ROWS) {
+            int count = Math.min(BitSlicedTrees.ROWS, paragraphs - start);
+            for (int i = 0; i < count; i++) {
+                batch[i] = row(extractor, page, start + i);
+            }
+            second.score(batch, count, secondScratch);
+            System.arraycopy(secondScratch.scores, 0, secondScores, start * second.outputs(), count * second.outputs());
+        }
+        rescored = true;
     }
 
     /** Returns a paragraph's second-stage row, valid until the next batch. */
@@ -193,7 +190,7 @@ final class ContextScorer {
     }
 
     private void smooth(RunSmoothing how) {
-        // What is added to one score must not count for its neighbours: all are found before any is changed.
+        // Compute all gains first, so that one gain does not raise its neighbours.
         for (int p = 0; p < paragraphs; p++) {
             gains[p] = how.gain(first, outputs, p, paragraphs);
         }
@@ -206,6 +203,7 @@ final class ContextScorer {
         if (gains.length < paragraphs) {
             int room = Math.max(paragraphs, 2 * gains.length);
             first = new double[room * outputs];
+            secondScores = new double[room * MOST_OUTPUTS];
             gains = new double[room];
         }
         int old = rows.length;

@@ -5,11 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.parasift.classify.internal.tree.TreeNodes;
-import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureNames;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.KeyTable;
-import org.parasift.features.Page;
 
 /**
  * A linear correction of a model's spam score: {@code scale * score + bias + weights · features}. The features are those of
@@ -92,45 +90,48 @@ public final class FineTuning {
         return new FineTuning(scale, WeightChanges.compact(weights, mostFeatures), dense);
     }
 
-    /** Corrects the spam scores in place, all by the same amount, and returns the greatest one before the correction. */
-    double apply(FeatureExtractor extractor, Page page, int paragraph, FeatureVector features, double[] scores) {
-        if (dense) {
-            extractor.extract(page, paragraph, features);
-        } else {
-            extractor.bags(page, paragraph, features);
-        }
-        features.find(weights.table());
-        double before = spamScore(scores);
-        add(baseChange(before), scores);
-        for (int i = 0; i < features.size(); i++) {
-            add(contribution(features, i), scores);
-        }
-        return before;
+    /** Returns the pipeline stage that applies this correction. It changes all spam scores by the same amount. */
+    ScoreAdjustment stage() {
+        return new ScoreAdjustment() {
+            @Override
+            public void adjust(ScoredParagraph paragraph) {
+                FeatureVector features = paragraph.features;
+                if (dense) {
+                    paragraph.extractor.extract(paragraph.page, paragraph.index, features);
+                } else {
+                    paragraph.extractor.bags(paragraph.page, paragraph.index, features);
+                }
+                features.find(weights.table());
+                paragraph.untuned = spamScore(paragraph.scores);
+                add(baseChange(paragraph.untuned), paragraph.scores);
+                for (int i = 0; i < features.size(); i++) {
+                    add(contribution(features, i), paragraph.scores);
+                }
+            }
+
+            @Override
+            public void explain(ScoredParagraph paragraph, int output, List<Reason> reasons) {
+                if (output >= ScoredParagraph.TOPIC) {
+                    return;
+                }
+                FeatureVector features = paragraph.features;
+                FeatureNames names = new FeatureNames();
+                paragraph.extractor.extract(paragraph.page, paragraph.index, names);
+                reasons.add(new Reason("fine-tuning", 1, baseChange(paragraph.untuned)));
+                for (int i = 0; i < features.size(); i++) {
+                    double contribution = contribution(features, i);
+                    if (contribution != 0) {
+                        reasons.add(new Reason(names.name(features.key(i)), features.value(i), contribution));
+                    }
+                }
+            }
+        };
     }
 
     private static void add(double term, double[] scores) {
         scores[0] += term;
         if (scores.length > 1) {
             scores[1] += term;
-        }
-    }
-
-    /** Appends the terms of the last {@link #apply} call, given its features and result. */
-    void explain(
-            FeatureExtractor extractor,
-            Page page,
-            int paragraph,
-            FeatureVector features,
-            double before,
-            List<Reason> into) {
-        FeatureNames names = new FeatureNames();
-        extractor.extract(page, paragraph, names);
-        into.add(new Reason("fine-tuning", 1, baseChange(before)));
-        for (int i = 0; i < features.size(); i++) {
-            double contribution = contribution(features, i);
-            if (contribution != 0) {
-                into.add(new Reason(names.name(features.key(i)), features.value(i), contribution));
-            }
         }
     }
 

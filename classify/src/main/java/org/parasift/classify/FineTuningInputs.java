@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.text.Article;
 
@@ -25,18 +24,17 @@ public interface FineTuningInputs {
      * @param into receives each paragraph in order
      */
     static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
-        FeatureExtractor extractor = classifier.model().pipeline().extractor();
         FeatureVector features = new FeatureVector();
         Session session = classifier.session();
         session.open(article);
         for (int p = 0; p < article.paragraphs().size(); p++) {
             session.classify(p);
-            if (session.basis() != Basis.UNKNOWN_LANGUAGE) {
-                ParagraphPredictor predictor = session.judge();
-                extractor.bags(predictor.page(), predictor.paragraph(), features);
+            ScoredParagraph scored = session.scored();
+            if (scored != null) {
+                scored.extractor.bags(scored.page, scored.index, features);
                 int sparse = features.size();
-                extractor.extract(predictor.page(), predictor.paragraph(), features);
-                into.accept(p, FineTuning.spamScore(predictor.scores()), features, sparse);
+                scored.extractor.extract(scored.page, scored.index, features);
+                into.accept(p, FineTuning.spamScore(scored.scores), features, sparse);
             }
         }
     }

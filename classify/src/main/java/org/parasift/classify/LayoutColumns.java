@@ -164,6 +164,8 @@ final class LayoutColumns {
             line.text = layout.article().text(p);
             voice.add(line.text, line.scores[COMMENT], line.scores[NOTICE]);
             line.first = first[p * outputs];
+            line.storySentence = "";
+            line.searched = false;
             line.form = LineForm.at(p, layout.forms());
             headline = line.form == LineForm.HEADLINE ? p : headline;
             line.isCommentMarker = line.text.length() <= SHORT_LINE

@@ -38,6 +38,6 @@ public final class LinearModels {
                     .toArray();
             return Model.linear(recipe, labels, link, bias, keys, all, knowledge);
         }
-        return new Model(recipe, labels, link, LinearWeights.sorted(bias, keys, weights), knowledge, Model.Extras.NONE);
+        return new Model(recipe, labels, link, LinearWeights.sorted(bias, keys, weights), knowledge);
     }
 }

@@ -1,15 +1,12 @@
 package org.parasift.classify;
 
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
-import org.parasift.features.FeatureExtractor;
-import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
 import org.parasift.features.Knowledge;
@@ -19,125 +16,18 @@ import org.parasift.features.Knowledge;
  * Immutable and thread-safe. Create one with {@link #linear} or {@link #trees}, or read one with {@link ModelFile}.
  */
 public final class Model {
-    /** The index of the topic score in a model with {@link Link#EITHER}. */
-    static final int SUBJECT = Pipeline.SUBJECT;
-
-    private final FeatureRecipe recipe;
-    private final List<String> labels;
-    private final Link link;
-    private final Scorer scorer;
-    private final Knowledge knowledge;
-    private final Extras extras;
-    private final Stages stages;
+    private final ModelParts parts;
+    private final ModelMetadata metadata;
     private final Pipeline pipeline;
 
-    /** Holds the parts that can be set after training. */
-    record Extras(
-            Calibration calibration,
-            DecisionPolicy policy,
-            SortedMap<String, String> manifest,
-            SortedMap<Long, String> names,
-            List<SelfCheck> selfChecks) {
-        static final Extras NONE =
-                new Extras(Calibration.NONE, DecisionPolicy.STANDARD, new TreeMap<>(), new TreeMap<>(), List.of());
-
-        Extras {
-            manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
-            names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
-            selfChecks = List.copyOf(selfChecks);
-        }
-
-        /** Drops the self-checks, for a model whose scores have changed. */
-        Extras withoutGolden() {
-            return new Extras(calibration, policy, manifest, names, List.of());
-        }
+    Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
+        this(new ModelParts(recipe, labels, link, scorer, knowledge, null, null), ModelMetadata.NONE);
     }
 
-    /** Holds the optional stages that follow the scorer. */
-    record Stages(@Nullable TopicFilter topic, @Nullable FineTuning tuning) {
-        static final Stages NONE = new Stages(null, null);
-
-        Stages with(TopicFilter other) {
-            return new Stages(other, tuning);
-        }
-
-        Stages with(FineTuning other) {
-            return new Stages(topic, other);
-        }
-    }
-
-    Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge, Extras extras) {
-        this(recipe, labels, link, scorer, knowledge, extras, Stages.NONE);
-    }
-
-    Model(
-            FeatureRecipe recipe,
-            List<String> labels,
-            Link link,
-            Scorer scorer,
-            Knowledge knowledge,
-            Extras extras,
-            Stages stages) {
-        TopicFilter topic = stages.topic();
-        this.stages = stages;
-        this.recipe = recipe;
-        this.labels = List.copyOf(labels);
-        this.link = link;
-        this.scorer = scorer instanceof LinearWeights weights && knowledge.idf().isPresent()
-                ? weights.sharing(knowledge.idf().get())
-                : scorer;
-        this.knowledge = knowledge;
-        this.extras = extras;
-        for (int i = 1; i < labels.size(); i++) {
-            if (labels.get(i - 1).compareTo(labels.get(i)) >= 0) {
-                throw new IllegalArgumentException("labels " + labels + " (expected sorted, each once)");
-            }
-        }
-        boolean one = scorer.outputs() == 1 && labels.size() == 2;
-        boolean either = link == Link.EITHER && scorer.outputs() >= 2;
-        if (labels.size() < 2 || (!one && !either && scorer.outputs() != labels.size())) {
-            throw new IllegalArgumentException(scorer.outputs() + " scores for labels " + labels);
-        }
-        int calibrated = extras.calibration().labels();
-        if (calibrated != 0 && calibrated != labels.size()) {
-            throw new IllegalArgumentException("calibration is for " + calibrated + " labels, not " + labels);
-        }
-        if (recipe.weighting().idf() != knowledge.idf().isPresent()) {
-            throw new IllegalArgumentException(
-                    recipe.weighting().idf()
-                            ? "the recipe requires idf weights"
-                            : "the recipe does not use idf weights");
-        }
-        if (link == Link.EITHER && (labels.size() != 2 || scorer.outputs() < 2)) {
-            throw new IllegalArgumentException("link EITHER requires two labels and at least two scores, not "
-                    + scorer.outputs() + " of " + labels);
-        }
-        if (topic != null && (link != Link.EITHER || scorer.outputs() != SUBJECT || !(scorer instanceof TreeScorer))) {
-            throw new IllegalArgumentException("a topic model requires a news model with two scores");
-        }
-        if (stages.tuning() != null && !canBeFineTuned()) {
-            throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
-        }
-        FeatureExtractor extractor = recipe.compile(knowledge);
-        if (scorer instanceof TreeScorer tree) {
-            tree.requireColumns(extractor.columns());
-        }
-        this.pipeline = new Pipeline(
-                extractor,
-                this.scorer,
-                recurring(recipe, link, knowledge),
-                link,
-                extras.calibration(),
-                labels.size(),
-                topic,
-                stages.tuning());
-    }
-
-    private static @Nullable RecurringLines recurring(FeatureRecipe recipe, Link link, Knowledge knowledge) {
-        boolean learned = recipe.families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
-        return link == Link.EITHER && !learned
-                ? knowledge.memory().map(RecurringLines::new).orElse(null)
-                : null;
+    Model(ModelParts parts, ModelMetadata metadata) {
+        this.parts = parts;
+        this.metadata = metadata;
+        this.pipeline = new Pipeline(parts, metadata);
     }
 
     /**
@@ -208,7 +98,7 @@ public final class Model {
         }
         LinearWeights sorted =
                 count == 2 ? WeightChanges.ofTwo(link, bias, keys, weights) : LinearWeights.sorted(bias, keys, weights);
-        return new Model(recipe, labels, link, sorted, knowledge, Extras.NONE);
+        return new Model(recipe, labels, link, sorted, knowledge);
     }
 
     /**
@@ -224,23 +114,22 @@ public final class Model {
      */
     public static Model trees(FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
-        return new Model(
-                recipe, labels, link, new TreeScorer(own, Optional.empty(), Optional.empty()), knowledge, Extras.NONE);
+        return new Model(recipe, labels, link, new TreeScorer(own, Optional.empty(), Optional.empty()), knowledge);
     }
 
     /** {@return the features that the model extracts} */
     public FeatureRecipe recipe() {
-        return recipe;
+        return parts.recipe();
     }
 
     /** {@return the labels, sorted} */
     public List<String> labels() {
-        return labels;
+        return parts.labels();
     }
 
     /** {@return how scores become probabilities} */
     public Link link() {
-        return link;
+        return parts.link();
     }
 
     /**
@@ -251,24 +140,22 @@ public final class Model {
      * @return a copy without self-checks, or this model if it has no linear weights
      */
     public Model compact(int mostFeatures) {
-        if (stages.tuning() != null) {
-            FineTuning small = stages.tuning().compact(mostFeatures);
-            SortedMap<Long, String> names = WeightChanges.only(small.weights(), names());
-            return with(scorer, new Extras(calibration(), policy(), manifest(), names, List.of()), stages.with(small));
+        FineTuning tuning = parts.tuning();
+        if (tuning != null) {
+            FineTuning small = tuning.compact(mostFeatures);
+            return rescored(parts.with(small)).withNames(WeightChanges.only(small.weights(), names()));
         }
-        if (!(scorer instanceof LinearWeights weights)) {
+        if (!(scorer() instanceof LinearWeights weights)) {
             return this;
         }
         LinearWeights small = WeightChanges.compact(weights, mostFeatures);
-        Extras others = new Extras(calibration(), policy(), manifest(), WeightChanges.only(small, names()), List.of());
-        return new Model(recipe, labels, link, small, WeightChanges.only(small, knowledge), others);
+        return rescored(parts.with(small, WeightChanges.only(small, knowledge())))
+                .withNames(WeightChanges.only(small, names()));
     }
 
     /** {@return the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0} */
     public int size() {
-        return stages.tuning() != null
-                ? stages.tuning().weights().rows()
-                : scorer instanceof LinearWeights weights ? weights.rows() : 0;
+        return linearWeights().map(LinearWeights::rows).orElse(0);
     }
 
     /**
@@ -292,7 +179,7 @@ public final class Model {
      */
     public double weight(int row, int label) {
         LinearWeights weights = weights(row);
-        Objects.checkIndex(label, labels.size());
+        Objects.checkIndex(label, labels().size());
         if (weights.outputs() == 1) {
             double weight = weights.weight(row, 0);
             return label == 0 ? -weight : weight;
@@ -302,17 +189,23 @@ public final class Model {
 
     private LinearWeights weights(int row) {
         Objects.checkIndex(row, size());
-        return stages.tuning() != null ? stages.tuning().weights() : (LinearWeights) scorer;
+        return linearWeights().orElseThrow();
+    }
+
+    private Optional<LinearWeights> linearWeights() {
+        return scorer() instanceof LinearWeights weights
+                ? Optional.of(weights)
+                : fineTuning().map(FineTuning::weights);
     }
 
     /** {@return whether this is a tree model with two labels, which {@link #fineTuned} requires} */
     public boolean canBeFineTuned() {
-        return scorer instanceof TreeScorer && (link == Link.EITHER || scorer.outputs() == 1);
+        return ModelParts.canBeFineTuned(link(), scorer());
     }
 
     /** {@return the correction applied to the trees' score, if the model is fine-tuned} */
     public Optional<FineTuning> fineTuning() {
-        return Optional.ofNullable(stages.tuning());
+        return Optional.ofNullable(parts.tuning());
     }
 
     /**
@@ -324,12 +217,12 @@ public final class Model {
      */
     public Model fineTuned(FineTuning tuning) {
         FineTuning merged = fineTuning().map(first -> first.then(tuning)).orElse(tuning);
-        return with(scorer, extras.withoutGolden(), stages.with(merged));
+        return rescored(parts.with(merged));
     }
 
     /** {@return the trees, if this is a tree model} */
     public Optional<Trees> trees() {
-        return scorer instanceof TreeScorer tree ? Optional.of(tree.trees()) : Optional.empty();
+        return scorer() instanceof TreeScorer tree ? Optional.of(tree.trees()) : Optional.empty();
     }
 
     /**
@@ -338,25 +231,14 @@ public final class Model {
      * @return a copy without self-checks, or this model if it has no topic filter
      */
     public Model anySubject() {
-        if (!judgesSubject() || !(scorer instanceof TreeScorer tree)) {
+        if (!judgesSubject()) {
             return this;
         }
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.put("subject", "any");
-        Extras others = new Extras(calibration(), policy(), manifest, names(), List.of());
-        TopicFilter topic = stages.topic();
-        return topic == null
-                ? with(withoutTopicTrees(tree), others)
-                : with(scorer, others, stages.with(new TopicFilter(topic.model(), false)));
-    }
-
-    private static TreeScorer withoutTopicTrees(TreeScorer tree) {
-        return tree.outputs() <= SUBJECT
-                ? tree
-                : new TreeScorer(
-                        tree.trees().outputs(SUBJECT),
-                        tree.smoothing().filter(how -> how.output() < SUBJECT),
-                        tree.second());
+        TopicFilter disabled =
+                topicModel().map(model -> new TopicFilter(model, false)).orElse(null);
+        return rescored(parts.with(disabled)).withManifest(manifest);
     }
 
     /** {@return the article-level topic model; empty for models from before format version 3} */
@@ -374,10 +256,7 @@ public final class Model {
     public Model withTopicModel(TopicModel model) {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.remove("subject", "any");
-        return with(
-                scorer instanceof TreeScorer tree ? withoutTopicTrees(tree) : scorer,
-                new Extras(calibration(), policy(), manifest, names(), List.of()),
-                stages.with(new TopicFilter(model, true)));
+        return rescored(parts.with(new TopicFilter(model, true))).withManifest(manifest);
     }
 
     /**
@@ -388,44 +267,41 @@ public final class Model {
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or there is no topic model
      */
     public Model withSubjectThreshold(double probability) {
-        TopicFilter topic = stages.topic();
+        TopicFilter topic = parts.topic();
         if (topic == null) {
             throw new IllegalArgumentException("the model has no topic model");
         }
-        return with(
-                scorer,
-                extras.withoutGolden(),
-                stages.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
+        return rescored(parts.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
     /** {@return whether the model drops off-topic articles} */
     public boolean judgesSubject() {
-        return link == Link.EITHER && pipeline.outputs() > SUBJECT && scorer instanceof TreeScorer;
+        return pipeline.filtersTopic();
     }
 
     /** {@return the learned tables that the features use} */
     public Knowledge knowledge() {
-        return knowledge;
+        return parts.knowledge();
     }
 
     /** {@return the calibration applied to probabilities} */
     public Calibration calibration() {
-        return extras.calibration();
+        return metadata.calibration();
     }
 
     /** {@return the review and drop thresholds} */
     public DecisionPolicy policy() {
-        return extras.policy();
+        return metadata.policy();
     }
 
     /** {@return the provenance: data, settings, versions and metrics} */
     public SortedMap<String, String> manifest() {
-        return extras.manifest();
+        return metadata.manifest();
     }
 
     /** {@return readable names of the highest-weighted features, by key} */
     public SortedMap<Long, String> names() {
-        return extras.names();
+        return metadata.names();
     }
 
     /**
@@ -435,7 +311,7 @@ public final class Model {
      * @return a copy
      */
     public Model with(Calibration calibration) {
-        return with(new Extras(calibration, policy(), manifest(), names(), selfChecks()));
+        return with(new ModelMetadata(calibration, policy(), manifest(), names(), selfChecks()));
     }
 
     /**
@@ -445,12 +321,12 @@ public final class Model {
      * @return a copy without self-checks, because its probabilities differ
      */
     public Model with(Knowledge other) {
-        return new Model(recipe, labels, link, scorer, other, extras.withoutGolden(), stages);
+        return rescored(parts.with(scorer(), other));
     }
 
     /** {@return the smoothing of one score across neighbouring paragraphs, if any} */
     public Optional<RunSmoothing> smoothing() {
-        return scorer instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
+        return scorer() instanceof TreeScorer tree ? tree.smoothing() : Optional.empty();
     }
 
     /**
@@ -461,15 +337,15 @@ public final class Model {
      * @throws IllegalArgumentException if this is not a tree model, or it has no such score
      */
     public Model with(RunSmoothing smoothing) {
-        if (!(scorer instanceof TreeScorer tree)) {
+        if (!(scorer() instanceof TreeScorer tree)) {
             throw new IllegalArgumentException("run smoothing requires a tree model");
         }
-        return with(new TreeScorer(tree.trees(), Optional.of(smoothing), tree.second()), extras);
+        return with(new TreeScorer(tree.trees(), Optional.of(smoothing), tree.second()));
     }
 
     /** {@return the second-stage trees, which rescore each paragraph in its context, if any} */
     public Optional<Trees> secondTrees() {
-        return scorer instanceof TreeScorer tree ? tree.second() : Optional.empty();
+        return scorer() instanceof TreeScorer tree ? tree.second() : Optional.empty();
     }
 
     /**
@@ -480,15 +356,15 @@ public final class Model {
      * @throws IllegalArgumentException if the trees do not match, or this is not a news model
      */
     public Model withSecondTrees(Trees second) {
-        if (!(scorer instanceof TreeScorer tree) || link != Link.EITHER) {
+        if (!(scorer() instanceof TreeScorer tree) || link() != Link.EITHER) {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
-        return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second)), extras);
+        return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second)));
     }
 
     /** {@return the inputs of second-stage trees: the recipe's dense features followed by context features} */
     public List<String> secondColumns() {
-        return ContextScorer.names(pipeline.extractor().columns());
+        return ContextScorer.names(pipeline.scoring.extractor().columns());
     }
 
     /**
@@ -498,7 +374,7 @@ public final class Model {
      * @return a copy
      */
     public Model with(DecisionPolicy policy) {
-        return with(new Extras(calibration(), policy, manifest(), names(), selfChecks()));
+        return with(new ModelMetadata(calibration(), policy, manifest(), names(), selfChecks()));
     }
 
     /**
@@ -508,7 +384,7 @@ public final class Model {
      * @return a copy
      */
     public Model withManifest(Map<String, String> manifest) {
-        return with(new Extras(calibration(), policy(), new TreeMap<>(manifest), names(), selfChecks()));
+        return with(new ModelMetadata(calibration(), policy(), new TreeMap<>(manifest), names(), selfChecks()));
     }
 
     /**
@@ -518,7 +394,7 @@ public final class Model {
      * @return a copy
      */
     public Model withNames(Map<Long, String> names) {
-        return with(new Extras(calibration(), policy(), manifest(), new TreeMap<>(names), selfChecks()));
+        return with(new ModelMetadata(calibration(), policy(), manifest(), new TreeMap<>(names), selfChecks()));
     }
 
     /**
@@ -528,37 +404,40 @@ public final class Model {
      * @return a copy
      */
     public Model withGolden(List<String> texts) {
-        ParagraphPredictor predictor = new ParagraphPredictor(pipeline);
-        List<SelfCheck> checks =
-                texts.stream().map(text -> SelfCheck.of(text, predictor)).toList();
-        return with(new Extras(calibration(), policy(), manifest(), names(), checks));
+        Session session = new Session(pipeline);
+        List<SelfCheck> checks = texts.stream()
+                .map(text -> new SelfCheck(
+                        text, Arrays.stream(session.scoreOnly(text)).boxed().toList()))
+                .toList();
+        return with(new ModelMetadata(calibration(), policy(), manifest(), names(), checks));
     }
 
     Scorer scorer() {
-        return scorer;
+        return parts.scorer();
     }
 
     List<SelfCheck> selfChecks() {
-        return extras.selfChecks();
+        return metadata.selfChecks();
     }
 
     Optional<TopicFilter> topicFilter() {
-        return Optional.ofNullable(stages.topic());
+        return Optional.ofNullable(parts.topic());
     }
 
     Pipeline pipeline() {
         return pipeline;
     }
 
-    Model with(Extras others) {
-        return with(scorer, others);
+    Model with(ModelMetadata other) {
+        return new Model(parts, other);
     }
 
-    private Model with(Scorer other, Extras others) {
-        return with(other, others, stages);
+    private Model with(TreeScorer other) {
+        return new Model(parts.with(other, knowledge()), metadata);
     }
 
-    private Model with(Scorer other, Extras others, Stages later) {
-        return new Model(recipe, labels, link, other, knowledge, others, later);
+    /** Returns a model whose probabilities differ, so that the self-checks no longer apply. */
+    private Model rescored(ModelParts other) {
+        return new Model(other, metadata.withoutSelfChecks());
     }
 }

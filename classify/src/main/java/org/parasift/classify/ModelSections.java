@@ -112,7 +112,7 @@ final class ModelSections {
                         ? new TreeScorer(new Trees(TreeSection.read(from)), smoothing, second)
                         : WeightSections.readWeights(from, knowledge.idf());
             });
-            Model.Extras extras = new Model.Extras(
+            ModelMetadata metadata = new ModelMetadata(
                     all(sections, "CALI", CalibrationSection::read),
                     all(
                             sections,
@@ -122,18 +122,17 @@ final class ModelSections {
                     all(sections, "MANI", ModelSections::readManifest),
                     all(sections, "NAME", ModelSections::readNames),
                     all(sections, "GOLD", from -> readSelfChecks(from, labels.size())));
-            Model model = new Model(
+            ModelParts parts = new ModelParts(
                     recipe,
                     labels,
                     link[0],
                     scorer,
                     knowledge,
-                    extras,
-                    new Model.Stages(
-                            optional(sections, "TOPC", TopicFilter::read).orElse(null),
-                            optional(sections, "FINE", FineTuning::read).orElse(null)));
-            ParagraphPredictor predictor = new ParagraphPredictor(model.pipeline());
-            model.selfChecks().forEach(check -> check.verify(predictor, labels));
+                    optional(sections, "TOPC", TopicFilter::read).orElse(null),
+                    optional(sections, "FINE", FineTuning::read).orElse(null));
+            Model model = new Model(parts, metadata);
+            Session session = new Session(model.pipeline());
+            model.selfChecks().forEach(check -> check.verify(session.scoreOnly(check.text()), labels));
             return model;
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);

@@ -6,13 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
-import org.parasift.token.Tokens;
 
 /**
  * Classifies the paragraphs of articles and web pages, or single texts. Immutable and thread-safe.
@@ -25,20 +22,11 @@ import org.parasift.token.Tokens;
  * }</pre>
  */
 public final class ParagraphClassifier {
-    /** The lowest spam probability at which a news model drops a text that has only one line. */
-    private static final double SINGLE_LINE = 0.9;
-
     private static @Nullable ParagraphClassifier builtIn;
 
     private final Model model;
-    private final Pipeline pipeline;
-    private final int dropLabel;
-    /** Null unless the model is a news model. */
-    private final @Nullable LanguageCheck language;
-
     private final ThreadLocal<Session> sessions;
-    private final long site;
-    private final String title;
+    private final ArticleSettings settings;
     private final Markup markup;
 
     /** The predictions for {@code markup.page}, computed on first use. */
@@ -57,30 +45,11 @@ public final class ParagraphClassifier {
         static final Markup NONE = new Markup(null, false, null);
     }
 
-    private ParagraphClassifier(Model model) {
-        this.sessions = ThreadLocal.withInitial(this::session);
-        this.site = LineMemory.siteKey("");
-        this.title = "";
-        this.markup = Markup.NONE;
+    private ParagraphClassifier(Model model, ThreadLocal<Session> sessions, ArticleSettings settings, Markup markup) {
         this.model = model;
-        this.pipeline = model.pipeline();
-        this.dropLabel = model.labels().indexOf(model.policy().dropLabel());
-        this.language = model.link() == Link.EITHER && model.trees().isPresent()
-                ? new LanguageCheck(
-                        pipeline.extractor().tokenizer(), model.knowledge().lexicon())
-                : null;
-    }
-
-    /** Creates a cheap copy for another article. */
-    private ParagraphClassifier(ParagraphClassifier other, long site, String title, Markup markup) {
-        this.title = title;
+        this.sessions = sessions;
+        this.settings = settings;
         this.markup = markup;
-        this.sessions = other.sessions;
-        this.site = site;
-        this.model = other.model;
-        this.pipeline = other.pipeline;
-        this.dropLabel = other.dropLabel;
-        this.language = other.language;
     }
 
     /**
@@ -124,7 +93,9 @@ public final class ParagraphClassifier {
      * @return the classifier
      */
     public static ParagraphClassifier of(Model model) {
-        return new ParagraphClassifier(model);
+        Pipeline pipeline = model.pipeline();
+        return new ParagraphClassifier(
+                model, ThreadLocal.withInitial(() -> new Session(pipeline)), ArticleSettings.DEFAULT, Markup.NONE);
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
@@ -159,10 +130,10 @@ public final class ParagraphClassifier {
      * @return a classifier for that page; this classifier if it has no markup model
      */
     public ParagraphClassifier forPage(WebPage page) {
-        String known = title.isEmpty() ? page.metadata().title() : title;
+        String title = settings.title().isEmpty() ? page.metadata().title() : settings.title();
         return markup.model == null
                 ? this
-                : new ParagraphClassifier(this, site, known, new Markup(markup.model, markup.bodyOnly, page));
+                : with(settings.withTitle(title)).with(new Markup(markup.model, markup.bodyOnly, page));
     }
 
     /**
@@ -172,9 +143,9 @@ public final class ParagraphClassifier {
      * @return a classifier for articles from that site
      */
     public ParagraphClassifier forSite(Supplier<String> name) {
-        return pipeline.recurring() == null
-                ? this
-                : new ParagraphClassifier(this, LineMemory.siteKey(name.get()), title, markup);
+        return model.pipeline().usesSite
+                ? with(new ArticleSettings(LineMemory.siteKey(name.get()), settings.title(), settings.anyTopic()))
+                : this;
     }
 
     /**
@@ -184,30 +155,52 @@ public final class ParagraphClassifier {
      * @return a classifier for the article with that title
      */
     public ParagraphClassifier withTitle(Supplier<String> articleTitle) {
-        return pipeline.topic() == null ? this : new ParagraphClassifier(this, site, articleTitle.get(), markup);
+        return model.pipeline().topic == null ? this : with(settings.withTitle(articleTitle.get()));
+    }
+
+    /**
+     * Supplies an article's title as evidence of its topic.
+     *
+     * @param articleTitle the title, or an empty string
+     * @return a classifier for the article with that title
+     */
+    public ParagraphClassifier withTitle(String articleTitle) {
+        return withTitle(() -> articleTitle);
+    }
+
+    /**
+     * Bypasses the topic filter, so that each paragraph gets its own boilerplate result. {@link #topic} still reports the
+     * topic. This is cheap enough to call for each article, and reuses the scores of the text that this thread classified last.
+     *
+     * @return a classifier that predicts as {@link Model#anySubject()} does; its {@link #model()} is unchanged
+     */
+    public ParagraphClassifier anyTopic() {
+        return with(new ArticleSettings(settings.site(), settings.title(), true));
     }
 
     /** Returns a classifier with the same settings and another model. */
     ParagraphClassifier with(Model other) {
-        return new ParagraphClassifier(of(other), site, title, markup);
+        return of(other).with(settings).with(markup);
+    }
+
+    private ParagraphClassifier with(ArticleSettings other) {
+        return new ParagraphClassifier(model, sessions, other, markup);
     }
 
     private ParagraphClassifier with(Markup other) {
-        return new ParagraphClassifier(this, site, title, other);
+        return new ParagraphClassifier(model, sessions, settings, other);
     }
 
     /**
-     * Estimates whether an article is about geopolitics, even if the topic filter is disabled.
+     * Estimates whether an article is about the model's topic, even if the topic filter is disabled.
      *
      * @param article the article
-     * @return the topic, or empty if the model has no {@linkplain Model#topicModel() topic model}
+     * @return the status and probability, or empty if the model has no {@linkplain Model#topicModel() topic model}
      */
     public Optional<Topic> topic(Article article) {
-        if (model.topicModel().isEmpty()) {
-            return Optional.empty();
-        }
-        PagePredictions page = page(article);
-        return page == null ? reopen(article).topic() : page.topic();
+        return model.pipeline().topic == null
+                ? Optional.empty()
+                : predictions(article).topic();
     }
 
     /**
@@ -217,14 +210,13 @@ public final class ParagraphClassifier {
      * @return one prediction per paragraph, in order
      */
     public List<Verdict> classify(Article article) {
-        PagePredictions page = page(article);
-        if (page != null) {
-            return article.paragraphs().stream().map(page::verdict).collect(Collectors.toCollection(ArrayList::new));
+        if (!settings.anyTopic()) {
+            sessions.get().with(settings); // discards the cached article, so that benchmarks measure every call
         }
-        Session session = open(article);
+        Predictions predicted = predictions(article);
         List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
         for (Paragraph paragraph : article.paragraphs()) {
-            verdicts.add(verdict(session, paragraph));
+            verdicts.add(predicted.verdict(paragraph));
         }
         return verdicts;
     }
@@ -236,11 +228,9 @@ public final class ParagraphClassifier {
      * @return the prediction
      */
     public Verdict classifyText(String text) {
-        Session session = sessions.get();
-        session.at(site);
-        session.title(title);
+        Session session = sessions.get().with(settings);
         session.open(text);
-        return verdict(session, new Paragraph(0, 0, 0, text.length()));
+        return session.decide(0, Double.NaN).toVerdict(new Paragraph(0, 0, 0, text.length()));
     }
 
     /**
@@ -251,9 +241,7 @@ public final class ParagraphClassifier {
      * @return the prediction and the contributions to its score
      */
     public Explanation explain(Article article, int paragraph) {
-        PagePredictions page = page(article);
-        Paragraph chosen = article.paragraphs().get(paragraph);
-        return page == null ? explanation(open(article), chosen) : page.explanation(chosen);
+        return predictions(article).explanation(article.paragraphs().get(paragraph));
     }
 
     /**
@@ -263,192 +251,41 @@ public final class ParagraphClassifier {
      * @return one explanation per paragraph, in order
      */
     public List<Explanation> explain(Article article) {
-        PagePredictions page = page(article);
-        if (page != null) {
-            return article.paragraphs().stream().map(page::explanation).toList();
-        }
-        Session session = open(article);
         return article.paragraphs().stream()
-                .map(paragraph -> explanation(session, paragraph))
+                .map(predictions(article)::explanation)
                 .toList();
     }
 
-    /** Explains the text model's prediction. Reuses this thread's analysis if it classified the article last. */
-    private Explanation explainAgain(Article article, Paragraph paragraph) {
-        return explanation(reopen(article), paragraph);
+    /** {@return a new session, which classifies text on one thread without allocating} */
+    public Session session() {
+        return new Session(model.pipeline()).with(settings);
     }
 
     /** Describes why a paragraph is dropped. */
     String removalReason(Article article, Verdict verdict) {
-        if (verdict.basis() == Basis.SUBJECT) {
-            return RemovalReasons.OFF_TOPIC;
-        }
-        if (verdict.basis() == Basis.ERROR_PAGE) {
-            return "error or bot-check page";
-        }
-        PagePredictions page = page(article);
-        if (page != null) {
-            return page.removalReason(verdict);
-        }
-        Explanation why = explainAgain(article, verdict.paragraph());
-        return model.judgesSubject() && why.output() == Model.SUBJECT
-                ? RemovalReasons.OFF_TOPIC
-                : RemovalReasons.of(why, model.policy().dropLabel());
+        return switch (verdict.basis()) {
+            case SUBJECT -> RemovalReasons.OFF_TOPIC;
+            case ERROR_PAGE -> "error or bot-check page";
+            default -> predictions(article).removalReason(verdict);
+        };
     }
 
-    /** Returns the markup model's predictions if the article is the text of the configured page. */
-    private @Nullable PagePredictions page(Article article) {
+    /** Returns the markup model's predictions if the article is the text of the configured page, or else the text model's. */
+    private Predictions predictions(Article article) {
+        TextPredictions text = new TextPredictions(model.pipeline(), sessions, settings, article);
         if (markup.model == null || markup.page == null || !isSame(markup.page.article(), article)) {
-            return null;
+            return text;
         }
         PagePredictions known = predictions;
         if (known == null) {
-            known = new PagePredictions(new ByText(textOnly()), markup.model.get(), markup.page, markup.bodyOnly);
+            known = new PagePredictions(text, markup.model.get(), markup.page, markup.bodyOnly);
             predictions = known;
         }
         return known;
     }
 
-    private record ByText(ParagraphClassifier classifier) implements PagePredictions.TextModel {
-        @Override
-        public Model model() {
-            return classifier.model;
-        }
-
-        @Override
-        public List<Verdict> classify(Article article) {
-            return classifier.classify(article);
-        }
-
-        @Override
-        public Explanation explain(Article article, Paragraph paragraph) {
-            return classifier.explainAgain(article, paragraph);
-        }
-
-        @Override
-        public String removalReason(Article article, Verdict verdict) {
-            return classifier.removalReason(article, verdict);
-        }
-
-        @Override
-        public PagePredictions.ArticleTopic topic(Article article, boolean foreign) {
-            return classifier.articleTopic(article, foreign);
-        }
-    }
-
     @SuppressWarnings("ReferenceEquality") // a shortcut: a record compares all its paragraphs
     private static boolean isSame(Article one, Article other) {
         return one == other || one.equals(other);
-    }
-
-    /** Applies the language check and the topic filter to an article without classifying its paragraphs. */
-    private PagePredictions.ArticleTopic articleTopic(Article article, boolean foreign) {
-        Session session = open(article);
-        char[] chars = article.text().toCharArray();
-        if (foreign
-                || article.paragraphs().isEmpty()
-                || (language != null && language.isUnknown(chars, 0, chars.length, new Tokens()))) {
-            return new PagePredictions.ArticleTopic(false, Optional.of(Topic.NOT_CHECKED), false, List.of());
-        }
-        TopicFilter.State topic = session.judge().topic();
-        List<Reason> reasons = List.of();
-        if (model.judgesSubject()) {
-            if (topic == null) {
-                session.classify(0); // older models score the topic with their paragraph trees
-            }
-            reasons = session.judge().reasons(Model.SUBJECT);
-        }
-        return new PagePredictions.ArticleTopic(true, session.topic(), topic != null && topic.isUncertain(), reasons);
-    }
-
-    /** Opens an article unless this thread classified it last. */
-    private Session reopen(Article article) {
-        Session session = sessions.get();
-        return session.holds(article, site, title) ? session : open(article);
-    }
-
-    private Session open(Article article) {
-        Session session = sessions.get();
-        session.at(site);
-        session.title(title);
-        session.open(article);
-        return session;
-    }
-
-    private Explanation explanation(Session session, Paragraph paragraph) {
-        Verdict verdict = verdict(session, paragraph);
-        if (verdict.basis() == Basis.UNKNOWN_LANGUAGE) {
-            return new Explanation(verdict, verdict.label(), 0, 0, List.of(new Reason("unknown language", 1, 0)));
-        }
-        ParagraphPredictor judge = session.judge();
-        int outputs = judge.scores().length;
-        boolean second = outputs == 1 || model.link() == Link.EITHER;
-        int label = second ? 1 : model.labels().indexOf(verdict.label());
-        int output = outputs == 1 ? 0 : second ? judge.greatestOutput() : label;
-        List<Reason> reasons = judge.reasons(output);
-        double score = judge.scores()[output];
-        double ofNeighbours = score;
-        for (Reason reason : reasons) {
-            ofNeighbours -= reason.contribution();
-        }
-        if (ofNeighbours > 0 && model.smoothing().isPresent()) {
-            reasons.add(new Reason("run", 1, ofNeighbours));
-        }
-        return new Explanation(verdict, model.labels().get(label), output, score, reasons);
-    }
-
-    /** {@return a new session, which classifies text on one thread without allocating} */
-    public Session session() {
-        LanguageCheck check = language;
-        // Models without a second stage were trained without Markdown handling.
-        boolean readsForms = model.secondTrees().isPresent();
-        ParagraphPredictor predictor = new ParagraphPredictor(pipeline);
-        Guards guards = check == null ? null : new Guards(check, new Sentences(predictor.forParts()), readsForms);
-        Session session = new Session(predictor, guards);
-        session.at(site);
-        session.title(title);
-        return session;
-    }
-
-    private Verdict verdict(Session session, Paragraph paragraph) {
-        int label = session.classify(paragraph.index());
-        Decision decision = dropLabel < 0 ? Decision.KEEP : model.policy().decide(session.probability(dropLabel));
-        Basis basis = session.basis();
-        TopicFilter.State topic = session.judge().topic();
-        if (basis == Basis.UNKNOWN_LANGUAGE) {
-            decision = Decision.REVIEW;
-        } else if (decision == Decision.DROP && !session.judge().knowsFeatures()) {
-            decision = Decision.REVIEW;
-            basis = Basis.UNKNOWN_WORDS;
-        } else if (decision == Decision.DROP && isForSubject(session.judge())) {
-            basis = Basis.SUBJECT;
-        } else if (decision == Decision.DROP && basis == Basis.PARAGRAPH && isDoubtfulSingleLine(session)) {
-            decision = Decision.REVIEW;
-        } else if (decision == Decision.KEEP && topic != null && topic.isUncertain()) {
-            decision = Decision.REVIEW;
-            basis = Basis.SUBJECT;
-        }
-        return new Verdict(
-                paragraph,
-                model.labels().get(label),
-                session.probability(label),
-                decision,
-                new Probabilities(model.labels(), session.judge().probabilities()),
-                basis);
-    }
-
-    /** Without an article around it, a headline looks like a teaser, and dropping it would lose the whole record. */
-    private boolean isDoubtfulSingleLine(Session session) {
-        return session.paragraphs() == 1
-                && session.judge().trees().readsLayout()
-                && session.probability(dropLabel) < SINGLE_LINE;
-    }
-
-    /** Returns whether a dropped paragraph would be kept without the topic filter. */
-    private boolean isForSubject(ParagraphPredictor judge) {
-        return dropLabel == 1
-                && model.judgesSubject()
-                && judge.greatestOutput() == Model.SUBJECT
-                && model.policy().decide(judge.probabilityWithoutLast()) != Decision.DROP;
     }
 }

@@ -2,98 +2,110 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.text.LineForm;
-import org.parasift.features.LineMemory;
-import org.parasift.features.Page;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Article;
 
 /**
- * Computes the probabilities of paragraphs: extracts features, scores them, applies the link function, then the calibration.
- * Open a text or an article first. Allocates nothing in use; owned by one thread.
+ * Computes the probabilities of paragraphs by running the stages of a {@link Scoring}. Open a text or an article first.
+ * Predicting allocates nothing. Owned by one thread.
  */
 final class ParagraphPredictor {
-    private final Pipeline pipeline;
-    private final Page page = new Page();
+    /** The topic score that leaves the scorer's own outputs unchanged. */
+    static final double NO_TOPIC_SCORE = Double.NaN;
+
+    /** The topic score that disables the topic filter of any model that has one. */
+    static final double ANY_TOPIC = Double.NEGATIVE_INFINITY;
+
+    private final Scoring scoring;
+    private final ScoreAdjustment[] adjustments;
+    private final ScoredParagraph paragraph;
     private final Scorer.Scratch scratch;
-    private final double[] scores;
     private final double[] probabilities;
-    private int last;
-    /** The spam score of the last paragraph before fine-tuning. */
-    private double untuned;
+    private double topicScore = NO_TOPIC_SCORE;
 
-    private long site = LineMemory.siteKey("");
-    private Map<Integer, LineForm> forms = Map.of();
-
-    private final TopicFilter.@Nullable State topic;
-    private final boolean ownsTopic;
-    private String title = "";
-
-    ParagraphPredictor(Pipeline pipeline) {
-        this(pipeline, null);
+    ParagraphPredictor(Scoring scoring) {
+        this.scoring = scoring;
+        this.adjustments = scoring.adjustments().toArray(ScoreAdjustment[]::new);
+        this.paragraph = new ScoredParagraph(scoring.extractor(), scoring.outputs());
+        this.scratch = new Scorer.Scratch(
+                paragraph.features,
+                new ContextScorer(
+                        scoring.extractor().columns(), scoring.scorer().outputs()));
+        this.probabilities = new double[scoring.labels().size()];
     }
 
-    private ParagraphPredictor(Pipeline pipeline, TopicFilter.@Nullable State shared) {
-        this.pipeline = pipeline;
-        this.ownsTopic = shared == null;
-        this.topic =
-                shared == null && pipeline.topic() != null ? new TopicFilter.State(pipeline.topic(), page) : shared;
-        this.scores = new double[pipeline.outputs()];
-        this.scratch =
-                new Scorer.Scratch(pipeline.extractor(), pipeline.scorer().outputs());
-        this.probabilities = new double[pipeline.labels()];
+    /** Sets the log-odds of spam that the article's topic gives each paragraph. */
+    void topicScore(double score) {
+        topicScore = score;
     }
 
-    /** Creates a predictor for parts of this predictor's article, such as sentences. They share the article's topic. */
-    ParagraphPredictor forParts() {
-        return new ParagraphPredictor(pipeline, topic);
+    /** Takes over the site and topic of another predictor, in order to score parts of its article. */
+    void inherit(ParagraphPredictor whole) {
+        paragraph.site = whole.paragraph.site;
+        topicScore = whole.topicScore;
     }
 
-    /** Sets the title of the articles that are opened next. */
-    void title(String next) {
-        title = next;
-    }
-
-    /** Returns the topic of the open article, or null without a topic model. */
-    TopicFilter.@Nullable State topic() {
-        return topic;
-    }
-
-    /** Sets the site of the articles that are opened next; see {@link LineMemory#siteKey}. */
-    void at(long site) {
-        this.site = site;
-    }
-
-    void open(Article article) {
-        open(article, Map.of());
-    }
-
-    /** Opens an article along with the recognized forms of its lines. */
-    void open(Article article, Map<Integer, LineForm> itsForms) {
-        forget();
-        forms = itsForms;
-        page.open(article, pipeline.extractor().tokenizer());
+    /** Opens an article, in its prepared form if it has one. */
+    void open(Article article, @Nullable PreparedArticle prepared) {
+        Article scored = prepared == null ? article : prepared.article();
+        reset(prepared, scored.text().length());
+        paragraph.page.open(scored, paragraph.extractor.tokenizer());
     }
 
     /** Opens a text as an article of one paragraph. */
     void open(String text) {
-        forget();
-        page.open(text, pipeline.extractor().tokenizer());
+        reset(null, text.length());
+        paragraph.page.open(text, paragraph.extractor.tokenizer());
     }
 
     /** Opens a range of characters as an article of one paragraph. */
     void open(char[] text, int from, int to) {
-        forget();
-        page.open(text, from, to, pipeline.extractor().tokenizer());
+        reset(null, to - from);
+        paragraph.page.open(text, from, to, paragraph.extractor.tokenizer());
     }
 
-    private void forget() {
-        scratch.trees().forget();
-        if (topic != null && ownsTopic) {
-            topic.reset(title);
+    private void reset(@Nullable PreparedArticle prepared, int length) {
+        paragraph.textLength = length;
+        paragraph.prepared = prepared;
+        scratch.trees().reset(prepared instanceof Layout layout ? layout : null);
+    }
+
+    /** Computes the scores and probabilities of a paragraph, and returns the index of its most probable label. */
+    int predict(int index) {
+        double[] scores = paragraph.scores;
+        paragraph.index = index;
+        scoring.scorer().score(paragraph.extractor, paragraph.page, index, scratch, scores);
+        for (ScoreAdjustment adjustment : adjustments) {
+            adjustment.adjust(paragraph);
         }
-        forms = Map.of();
+        if (!Double.isNaN(topicScore)) {
+            Arrays.fill(scores, ScoredParagraph.TOPIC, scores.length, topicScore);
+        }
+        if (hasSingleScore()) {
+            probabilities[1] = Link.logistic(scores[greatestOutput()]);
+            probabilities[0] = 1 - probabilities[1];
+        } else {
+            System.arraycopy(scores, 0, probabilities, 0, scores.length);
+            scoring.link().apply(probabilities);
+        }
+        scoring.calibration().apply(probabilities);
+        int best = 0;
+        for (int i = 1; i < probabilities.length; i++) {
+            best = probabilities[i] > probabilities[best] ? i : best;
+        }
+        return best;
+    }
+
+    /** Returns whether one score, in favour of the second label, determines the probabilities. */
+    boolean hasSingleScore() {
+        return scoring.outputs() == 1 || scoring.link() == Link.EITHER;
+    }
+
+    /** Returns the open text and the scores of the last paragraph. */
+    ScoredParagraph paragraph() {
+        return paragraph;
     }
 
     /** Returns the state of tree scoring for the open text. */
@@ -101,69 +113,14 @@ final class ParagraphPredictor {
         return scratch.trees();
     }
 
-    /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
-    String storySentence(int paragraph) {
-        return scratch.trees().storySentence(pipeline.extractor(), paragraph);
-    }
-
-    /** Returns the open text. */
-    Page page() {
-        return page;
-    }
-
-    /** Computes the scores and probabilities of a paragraph; returns the number of its most probable label. */
-    int predict(int paragraph) {
-        last = paragraph;
-        pipeline.scorer().score(pipeline.extractor(), page, paragraph, scratch, scores);
-        if (pipeline.recurring() != null) {
-            scores[0] += pipeline.recurring().evidence(page, paragraph, site);
-        }
-        LineForm form = LineForm.at(paragraph, forms);
-        if (form != null) {
-            for (int output = 0; output < scores.length; output++) {
-                scores[output] += form.evidence(output);
-            }
-        }
-        if (pipeline.tuning() != null) {
-            untuned = pipeline.tuning().apply(pipeline.extractor(), page, paragraph, scratch.vector(), scores);
-        }
-        if (topic != null && scores.length > Pipeline.SUBJECT) {
-            scores[Pipeline.SUBJECT] = topic.score();
-        }
-        if (scores.length == 1 || pipeline.link() == Link.EITHER) {
-            probabilities[1] = Link.logistic(scores[greatestOutput()]);
-            probabilities[0] = 1 - probabilities[1];
-        } else {
-            System.arraycopy(scores, 0, probabilities, 0, scores.length);
-            pipeline.link().apply(probabilities);
-        }
-        pipeline.calibration().apply(probabilities);
-        int best = 0;
-        for (int i = 1; i < probabilities.length; i++) {
-            if (probabilities[i] > probabilities[best]) {
-                best = i;
-            }
-        }
-        return best;
-    }
-
-    /** Returns the index of the last paragraph in {@link #page}. */
-    int paragraph() {
-        return last;
-    }
-
     /** Returns the probabilities of the last paragraph, by label. */
     double[] probabilities() {
         return probabilities;
     }
 
-    /** Returns the scores of the last paragraph, before the link function. */
-    double[] scores() {
-        return scores;
-    }
-
     /** Returns the index of the greatest score. */
     int greatestOutput() {
+        double[] scores = paragraph.scores;
         int greatest = 0;
         for (int i = 1; i < scores.length; i++) {
             greatest = scores[i] >= scores[greatest] ? i : greatest;
@@ -171,35 +128,25 @@ final class ParagraphPredictor {
         return greatest;
     }
 
-    /** Returns the probability that the second label would have without the last score. */
-    double probabilityWithoutLast() {
-        double greatest = Arrays.stream(scores, 0, scores.length - 1).max().orElseThrow();
-        double[] rest = {1 - Link.logistic(greatest), Link.logistic(greatest)};
-        pipeline.calibration().apply(rest);
-        return rest[1];
+    /** Returns the spam probability of the last paragraph without its topic score, using {@code buffer} for two values. */
+    double probabilityWithoutTopic(double[] buffer) {
+        buffer[1] = Link.logistic(FineTuning.spamScore(paragraph.scores));
+        buffer[0] = 1 - buffer[1];
+        scoring.calibration().apply(buffer);
+        return buffer[1];
     }
 
     /** Returns whether the last score depends on more than a linear model's bias. */
     boolean knowsFeatures() {
-        return !(pipeline.scorer() instanceof LinearWeights weights) || weights.knowsAny(scratch.vector());
+        return !(scoring.scorer() instanceof LinearWeights weights) || weights.knowsAny(paragraph.features);
     }
 
-    /** Returns the terms that add up to one score of the last paragraph. */
+    /** Returns the terms that add up to one of the scorer's outputs for the last paragraph. */
     List<Reason> reasons(int output) {
-        if (topic != null && output == Pipeline.SUBJECT) {
-            return topic.reasons();
-        }
-        List<Reason> reasons = pipeline.scorer().reasons(pipeline.extractor(), page, last, scratch, output);
-        RecurringLines recurring = pipeline.recurring();
-        if (output == 0 && recurring != null && recurring.evidence(page, last, site) > 0) {
-            reasons.add(recurring.reason(page, last, site));
-        }
-        LineForm form = LineForm.at(last, forms);
-        if (form != null && form.evidence(output) != 0) {
-            reasons.add(new Reason(form.feature(), 1, form.evidence(output)));
-        }
-        if (pipeline.tuning() != null && output < Pipeline.SUBJECT) {
-            pipeline.tuning().explain(pipeline.extractor(), page, last, scratch.vector(), untuned, reasons);
+        List<Reason> reasons =
+                scoring.scorer().reasons(paragraph.extractor, paragraph.page, paragraph.index, scratch, output);
+        for (ScoreAdjustment adjustment : adjustments) {
+            adjustment.explain(paragraph, output, reasons);
         }
         return reasons;
     }

@@ -1,30 +1,79 @@
 package org.parasift.classify;
 
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureFamily;
 
 /**
- * Lists the stages from a paragraph to its probabilities. Immutable and thread-safe; {@link ParagraphPredictor} runs them.
- *
- * @param recurring lines known to recur on a site; null if there are none
- * @param labels the number of labels
- * @param topic null if the model has no topic model
- * @param tuning null if the model is not fine-tuned
+ * Holds the stages of a model, assembled once from its {@link Generation}: preprocessing, scoring, the topic filter,
+ * rescoring and decision rules. {@code Session} runs them in this order. Immutable and thread-safe.
  */
-record Pipeline(
-        FeatureExtractor extractor,
-        Scorer scorer,
-        @Nullable RecurringLines recurring,
-        Link link,
-        Calibration calibration,
-        int labels,
-        @Nullable TopicFilter topic,
-        @Nullable FineTuning tuning) {
-    /** The index of the topic score in a model with {@link Link#EITHER}. */
-    static final int SUBJECT = 2;
+final class Pipeline {
+    final Generation generation;
+    final Preprocessor preprocessor;
+    final Scoring scoring;
 
-    /** Returns the number of scores: those of the scorer, then the topic score if the filter is enabled. */
-    int outputs() {
-        return scorer.outputs() + (topic != null && topic.enabled() ? 1 : 0);
+    /** Null unless the model is a news model. */
+    final @Nullable LanguageCheck language;
+
+    /** Null unless the model has a topic model. */
+    final @Nullable TopicFilter topic;
+
+    final DecisionPolicy policy;
+
+    /** Whether predictions depend on the article's site. */
+    final boolean usesSite;
+
+    private final DecisionRule[] rules;
+
+    /** Assembles the stages, and throws {@link IllegalArgumentException} if the parts do not match. */
+    Pipeline(ModelParts parts, ModelMetadata metadata) {
+        int labels = metadata.calibration().labels();
+        if (labels != 0 && labels != parts.labels().size()) {
+            throw new IllegalArgumentException("calibration is for " + labels + " labels, not " + parts.labels());
+        }
+        FeatureExtractor extractor = parts.recipe().compile(parts.knowledge());
+        if (parts.scorer() instanceof TreeScorer trees) {
+            trees.requireColumns(extractor.columns());
+        }
+        RecurringLines recurring = recurringLines(parts);
+        generation = Generation.of(parts.link(), parts.scorer());
+        preprocessor = generation.preprocessor();
+        topic = parts.topic();
+        scoring = new Scoring(
+                extractor,
+                parts.scorer(),
+                generation.adjustments(recurring, parts.tuning()),
+                parts.scorer().outputs() + (topic != null && topic.enabled() ? 1 : 0),
+                parts.link(),
+                metadata.calibration(),
+                parts.labels());
+        language = generation == Generation.GENERAL
+                ? null
+                : new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon());
+        policy = metadata.policy();
+        usesSite = recurring != null;
+        rules = generation.rules().toArray(DecisionRule[]::new);
+    }
+
+    private static @Nullable RecurringLines recurringLines(ModelParts parts) {
+        boolean learned = parts.recipe().families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
+        return parts.link() == Link.EITHER && !learned
+                ? parts.knowledge().memory().map(RecurringLines::new).orElse(null)
+                : null;
+    }
+
+    /** Returns whether the model drops off-topic articles. */
+    boolean filtersTopic() {
+        return generation != Generation.GENERAL && scoring.outputs() > ScoredParagraph.TOPIC;
+    }
+
+    /** Applies the decision rules to a scored paragraph of a text or web page. */
+    ParagraphResult decide(ParagraphResult result) {
+        for (DecisionRule rule : rules) {
+            rule.apply(result, policy);
+        }
+        return result;
     }
 }

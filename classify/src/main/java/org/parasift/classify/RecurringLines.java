@@ -1,28 +1,29 @@
 package org.parasift.classify;
 
+import java.util.List;
 import org.parasift.features.LineMemory;
-import org.parasift.features.Page;
 
 /**
- * What speaks against a line that stands in several articles of a site: what recurs is the site's, not the story's. For news
- * models whose trees have not learned it, since their recipe lacks {@code site-memory}. Immutable and thread-safe.
- *
- * @param memory the lines that recur
+ * Raises the boilerplate score of a line that appears in several articles of a site. Applies to news models whose recipe
+ * lacks {@code site-memory}, so that their trees have not learned this evidence.
  */
-record RecurringLines(LineMemory memory) {
-    /**
-     * What is added to the score for text of the site: the log-odds by which such lines are more often spam than the scores of
-     * models say that have not seen their site; learned from held-out scores of labelled articles.
-     */
+record RecurringLines(LineMemory memory) implements ScoreAdjustment {
+    /** The log-odds by which held-out scores underestimate recurring lines. */
     private static final double EVIDENCE = 2.1;
 
-    /** What is to be added to the score of a paragraph; 0 if its line is not remembered of its site. */
-    double evidence(Page page, int paragraph, long site) {
-        return memory.articlesWith(page, paragraph, site) > 0 ? EVIDENCE : 0;
+    @Override
+    public void adjust(ScoredParagraph paragraph) {
+        paragraph.scores[0] += articles(paragraph) > 0 ? EVIDENCE : 0;
     }
 
-    /** The same as a reason, with the number of articles. */
-    Reason reason(Page page, int paragraph, long site) {
-        return new Reason("memory:recurring", memory.articlesWith(page, paragraph, site), EVIDENCE);
+    @Override
+    public void explain(ScoredParagraph paragraph, int output, List<Reason> reasons) {
+        if (output == 0 && articles(paragraph) > 0) {
+            reasons.add(new Reason("memory:recurring", articles(paragraph), EVIDENCE));
+        }
+    }
+
+    private int articles(ScoredParagraph paragraph) {
+        return memory.articlesWith(paragraph.page, paragraph.index, paragraph.site);
     }
 }

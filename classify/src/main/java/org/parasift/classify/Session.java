@@ -1,54 +1,66 @@
 package org.parasift.classify;
 
-import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Article;
+import org.parasift.token.Tokens;
 
 /**
  * Classifies paragraphs with reusable buffers, for one thread. Open a text or an article, then classify its paragraphs.
  * Results are valid until the next call. Only opening an article with a news model allocates.
  */
 public final class Session {
+    private final Pipeline pipeline;
     private final ParagraphPredictor predictor;
-    private final @Nullable Guards guards;
-    private Basis basis = Basis.PARAGRAPH;
-    /** The predictor that scored the last paragraph, which differs if it was scored sentence by sentence. */
-    private ParagraphPredictor judge;
+    private final TopicFilter.@Nullable State topic;
+    private final Rescorer[] rescorers;
+    private final ParagraphResult result;
+    private final int dropLabel;
+    private final Tokens tokens = new Tokens();
+    private final double[] buffer = new double[2];
 
+    private ArticleSettings settings = ArticleSettings.DEFAULT;
     private @Nullable Article article;
-    private long site;
-    private String title = "";
+    private boolean unknownLanguage;
 
-    /** Creates a session; {@code guards} is null unless the model is a news model. */
-    Session(ParagraphPredictor predictor, @Nullable Guards guards) {
-        this.predictor = predictor;
-        this.guards = guards;
-        this.judge = predictor;
+    /** The predictor whose scores explain {@link #result}. */
+    private ParagraphPredictor source;
+
+    Session(Pipeline pipeline) {
+        this.pipeline = pipeline;
+        this.predictor = new ParagraphPredictor(pipeline.scoring);
+        this.source = predictor;
+        this.topic = pipeline.topic == null ? null : new TopicFilter.State(pipeline.topic, predictor.paragraph().page);
+        this.rescorers = pipeline.language == null
+                ? new Rescorer[0]
+                : pipeline.generation
+                        .rescorers(pipeline.scoring, pipeline.language)
+                        .toArray(Rescorer[]::new);
+        this.result = new ParagraphResult(pipeline.scoring.labels());
+        this.dropLabel = result.labels.indexOf(pipeline.policy.dropLabel());
     }
 
-    /** Sets the site of the articles that are opened next. */
-    void at(long site) {
-        this.site = site;
+    /** Applies settings to the texts that are opened next. */
+    Session with(ArticleSettings next) {
+        settings = next;
         article = null;
-        predictor.at(site);
-        if (guards != null) {
-            guards.at(site);
+        predictor.paragraph().site = next.site();
+        return this;
+    }
+
+    /** Opens an article unless it is already open, in which case its scores are reused. */
+    @SuppressWarnings("ReferenceEquality") // a cache check: comparing the texts would cost more
+    Session resume(Article other, ArticleSettings next) {
+        if (article != other
+                || settings.site() != next.site()
+                || !settings.title().equals(next.title())) {
+            with(next).open(other);
         }
-    }
-
-    /** Sets the title of the articles that are opened next. */
-    void title(String next) {
-        title = next;
-        predictor.title(next);
-    }
-
-    /** Returns the topic of the open article; empty without a topic model. */
-    Optional<Topic> topic() {
-        boolean checked = guards == null || !guards.isUnknownLanguage();
-        return Optional.ofNullable(predictor.topic()).map(topic -> checked ? topic.topic() : Topic.NOT_CHECKED);
+        settings = next;
+        return this;
     }
 
     /**
@@ -57,25 +69,9 @@ public final class Session {
      * @param article the article
      */
     public void open(Article article) {
-        if (guards == null) {
-            predictor.open(article);
-        } else if (predictor.trees().readsLayout()) {
-            Layout layout = guards.layout(article);
-            predictor.open(layout.article());
-            predictor.trees().set(layout);
-            guards.open(predictor.page().chars(), layout.article().text().length());
-        } else {
-            Article judged = guards.joined(article);
-            predictor.open(judged, guards.forms());
-            guards.open(predictor.page().chars(), judged.text().length());
-        }
-        this.article = article;
-    }
-
-    /** Returns whether this very article has been opened since the last call to {@link #at}, for the same site. */
-    @SuppressWarnings("ReferenceEquality") // a cache check: comparing the texts would cost more
-    boolean holds(Article other, long otherSite, String otherTitle) {
-        return article == other && site == otherSite && title.equals(otherTitle);
+        this.article = null;
+        predictor.open(article, pipeline.preprocessor.prepare(article));
+        opened(article);
     }
 
     /**
@@ -85,7 +81,7 @@ public final class Session {
      */
     public void open(String text) {
         predictor.open(text);
-        guardText(text.length());
+        opened(null);
     }
 
     /**
@@ -97,20 +93,23 @@ public final class Session {
      */
     public void open(char[] text, int from, int to) {
         predictor.open(text, from, to);
-        guardText(to - from);
+        opened(null);
     }
 
-    private void guardText(int length) {
-        if (guards != null) {
-            guards.forget();
-            guards.open(predictor.page().chars(), length);
+    private void opened(@Nullable Article opened) {
+        ScoredParagraph text = predictor.paragraph();
+        article = opened;
+        unknownLanguage =
+                pipeline.language != null && pipeline.language.isUnknown(text.page.chars(), 0, text.textLength, tokens);
+        if (topic != null) {
+            topic.reset(settings.title());
         }
     }
 
     /** {@return the number of paragraphs in the open text} */
     public int paragraphs() {
-        int judged = predictor.page().paragraphs();
-        return guards == null ? judged : guards.paragraphs(judged);
+        ScoredParagraph text = predictor.paragraph();
+        return text.prepared == null ? text.page.paragraphs() : text.prepared.lines();
     }
 
     /**
@@ -122,41 +121,21 @@ public final class Session {
      */
     public int classify(int paragraph) {
         Objects.checkIndex(paragraph, paragraphs());
-        judge = predictor;
-        basis = Basis.PARAGRAPH;
-        if (guards == null) {
-            return predictor.predict(paragraph);
+        source = predictor;
+        if (unknownLanguage) {
+            result.setUnknownLanguage();
+            return result.label;
         }
-        int best = predictor.predict(guards.judged(paragraph));
-        basis = guards.basis(paragraph, best == 1);
-        if (basis == Basis.UNKNOWN_LANGUAGE) {
-            Arrays.fill(predictor.probabilities(), 0.5);
-            return 0;
+        PreparedArticle prepared = predictor.paragraph().prepared;
+        predictor.topicScore(topicScore());
+        result.set(
+                predictor.predict(prepared == null ? paragraph : prepared.paragraphOf(paragraph)),
+                predictor.probabilities());
+        result.basis = prepared != null && prepared.isJoined(paragraph) ? Basis.JOINED_LINES : Basis.PARAGRAPH;
+        for (int i = 0; i < rescorers.length && result.isSpam() && result.basis != Basis.ERROR_PAGE; i++) {
+            source = Objects.requireNonNullElse(rescorers[i].rescore(predictor, result), source);
         }
-        if (best == 1 && predictor.trees().isErrorPage()) {
-            basis = Basis.ERROR_PAGE;
-        } else if (best == 1 && predictor.scores()[0] > 0) {
-            ParagraphPredictor sentence = guards.byStorySentence(predictor, paragraph);
-            if (sentence != null && sentence.probabilities()[1] < predictor.probabilities()[1]) {
-                judge = sentence;
-                if (sentence.probabilities()[1] <= 0.5) {
-                    basis = Basis.SENTENCES;
-                    return 0;
-                }
-            }
-        }
-        return basis == Basis.SENTENCES ? judgeSentences(guards, paragraph) : best;
-    }
-
-    /** Uses the sentence-level prediction if it keeps the paragraph. */
-    private int judgeSentences(Guards by, int paragraph) {
-        ParagraphPredictor sentences = by.bySentences(paragraph);
-        if (sentences.probabilities()[1] > 0.5) {
-            basis = Basis.PARAGRAPH;
-            return 1;
-        }
-        judge = sentences;
-        return 0;
+        return result.label;
     }
 
     /**
@@ -166,16 +145,95 @@ public final class Session {
      * @return the probability
      */
     public double probability(int label) {
-        return judge.probabilities()[label];
+        return result.probabilities[label];
     }
 
-    /** Returns the basis of the last prediction; the caller decides on {@link Basis#SUBJECT}. */
-    Basis basis() {
-        return basis;
+    /**
+     * Runs all stages for a paragraph.
+     *
+     * @param markupStoryProbability the markup model's probability that it is story text, or NaN
+     */
+    ParagraphResult decide(int paragraph, double markupStoryProbability) {
+        classify(paragraph);
+        boolean byTopic = !unknownLanguage
+                && dropLabel == 1
+                && filtersTopic()
+                && source.greatestOutput() == ScoredParagraph.TOPIC;
+        result.dropProbability = dropLabel < 0 ? Double.NaN : result.probabilities[dropLabel];
+        result.ownDropProbability = byTopic ? source.probabilityWithoutTopic(buffer) : result.dropProbability;
+        result.markupStoryProbability = markupStoryProbability;
+        result.knowsFeatures = source.knowsFeatures();
+        result.singleLine = paragraphs() == 1;
+        result.uncertainTopic = !unknownLanguage && isTopicUncertain();
+        return pipeline.decide(result);
     }
 
-    /** Returns the predictor that holds the scores of the last paragraph. */
-    ParagraphPredictor judge() {
-        return judge;
+    /** Explains the paragraph that was classified last. */
+    Explanation explain(Verdict verdict) {
+        if (verdict.basis() == Basis.UNKNOWN_LANGUAGE) {
+            return new Explanation(verdict, verdict.label(), 0, 0, List.of(new Reason("unknown language", 1, 0)));
+        }
+        int label = source.hasSingleScore() ? 1 : result.label;
+        int output = source.hasSingleScore() ? source.greatestOutput() : label;
+        List<Reason> reasons =
+                topic != null && output == ScoredParagraph.TOPIC ? topic.reasons() : source.reasons(output);
+        double score = source.paragraph().scores[output];
+        double fromNeighbours = score;
+        for (Reason reason : reasons) {
+            fromNeighbours -= reason.contribution();
+        }
+        if (fromNeighbours > 0
+                && pipeline.scoring.scorer() instanceof TreeScorer trees
+                && trees.smoothing().isPresent()) {
+            reasons.add(new Reason("run", 1, fromNeighbours));
+        }
+        return new Explanation(verdict, result.labels.get(label), output, score, reasons);
+    }
+
+    /** Returns the probabilities of a text before the language check and rescoring, as self-checks store them. */
+    double[] scoreOnly(String text) {
+        open(text);
+        predictor.topicScore(topicScore());
+        predictor.predict(0);
+        return predictor.probabilities();
+    }
+
+    /** Returns the inputs and scores behind the last prediction, or null if the language is unsupported. */
+    @Nullable
+    ScoredParagraph scored() {
+        return result.basis == Basis.UNKNOWN_LANGUAGE ? null : source.paragraph();
+    }
+
+    /** Returns the topic of the open article; empty without a topic model. */
+    Optional<Topic> topic() {
+        return Optional.ofNullable(topic).map(state -> unknownLanguage ? Topic.NOT_CHECKED : state.topic());
+    }
+
+    /** Returns whether the topic filter marks the open article for review. */
+    boolean isTopicUncertain() {
+        return topic != null && filtersTopic() && topic.isUncertain();
+    }
+
+    /** Returns the terms of the spam score that the topic gives each paragraph; empty if the filter is disabled. */
+    List<Reason> topicReasons() {
+        if (!filtersTopic()) {
+            return List.of();
+        }
+        if (topic != null) {
+            return topic.reasons();
+        }
+        predictor.predict(0); // models of format versions 1 and 2 score the topic with their paragraph trees
+        return predictor.reasons(ScoredParagraph.TOPIC);
+    }
+
+    private boolean filtersTopic() {
+        return pipeline.filtersTopic() && !settings.anyTopic();
+    }
+
+    private double topicScore() {
+        if (filtersTopic()) {
+            return topic == null ? ParagraphPredictor.NO_TOPIC_SCORE : topic.score();
+        }
+        return pipeline.filtersTopic() ? ParagraphPredictor.ANY_TOPIC : ParagraphPredictor.NO_TOPIC_SCORE;
     }
 }

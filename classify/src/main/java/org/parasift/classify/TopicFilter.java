@@ -7,8 +7,8 @@ import org.parasift.features.ArticleWords;
 import org.parasift.features.Page;
 
 /**
- * Applies a topic model to paragraphs by supplying their {@linkplain Model#SUBJECT topic score}. Decisions therefore remain a
- * function of the spam probability, which threshold tuning relies on.
+ * Decides the topic of an article. An off-topic article gives each of its paragraphs a minimum spam score, so that a
+ * paragraph's probability still shows whether it is dropped. The paragraphs' own scores do not change.
  *
  * @param enabled false if the topic is only reported
  */

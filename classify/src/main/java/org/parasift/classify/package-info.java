@@ -8,11 +8,11 @@
  * <p>Read the implementation in this order:
  *
  * <ol>
- *   <li>{@code ParagraphClassifier} applies the {@code DecisionPolicy} and builds explanations.
- *   <li>{@code Session} opens an article; {@code Guards} handles text unlike the training data.
- *   <li>{@code ParagraphPredictor} runs the {@code Pipeline}: features, {@code Scorer}, {@code Link} and
- *       {@code Calibration}.
- *   <li>{@code LinearWeights} and {@code TreeScorer} are the scorers; {@code TopicFilter} adds the article's topic.
+ *   <li>{@code Generation} lists the stages of each kind of model, and {@code Pipeline} holds them.
+ *   <li>{@code Session} runs them for a text: {@code Preprocessor}, {@code ParagraphPredictor} ({@code Scorer},
+ *       {@code ScoreAdjustment}, {@code TopicFilter}, {@code Link}, {@code Calibration}), {@code Rescorer}, {@code DecisionRule}.
+ *   <li>{@code PagePredictions} scores a web page by its markup and applies the same rules.
+ *   <li>{@code LegacyStages} holds the stages that only older models use.
  *   <li>{@code ModelFile} and {@code ModelSections} read and write a {@code Model}, as specified in
  *       {@code docs/reference/model-format.md}.
  * </ol>

@@ -106,17 +106,15 @@ class ParagraphClassifierTest {
             fewer.open(text);
             all.classify(0);
             fewer.classify(0);
-            assertThat(fewer.judge().scores()[0]).isEqualTo(all.judge().scores()[0]);
-            assertThat(fewer.judge().scores()[1]).isEqualTo(all.judge().scores()[1]);
-            assertThat(fewer.judge().scores()).hasSize(2);
-            double greatest = Math.max(
-                    all.judge().scores()[0],
-                    Math.max(all.judge().scores()[1], all.judge().scores()[2]));
+            assertThat(fewer.scored().scores[0]).isEqualTo(all.scored().scores[0]);
+            assertThat(fewer.scored().scores[1]).isEqualTo(all.scored().scores[1]);
+            assertThat(fewer.scored().scores).hasSize(2);
+            double greatest =
+                    Math.max(all.scored().scores[0], Math.max(all.scored().scores[1], all.scored().scores[2]));
             assertThat(all.probability(1)).isEqualTo(Link.logistic(greatest));
             assertThat(fewer.probability(1))
-                    .isEqualTo(Link.logistic(
-                            Math.max(all.judge().scores()[0], all.judge().scores()[1])));
-            bySubject |= greatest == all.judge().scores()[2];
+                    .isEqualTo(Link.logistic(Math.max(all.scored().scores[0], all.scored().scores[1])));
+            bySubject |= greatest == all.scored().scores[2];
         }
         assertThat(bySubject).as("the third score decides somewhere").isTrue();
     }

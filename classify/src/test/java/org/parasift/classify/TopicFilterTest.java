@@ -98,7 +98,7 @@ class TopicFilterTest {
     void reasonsAddUpToTheTopicScore() {
         Explanation why =
                 ParagraphClassifier.of(MODEL).withTitle(() -> "cricket").explain(ParagraphSplitter.split("", STORY), 0);
-        assertThat(why.output()).isEqualTo(Model.SUBJECT);
+        assertThat(why.output()).isEqualTo(ScoredParagraph.TOPIC);
         assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
                 .isCloseTo(why.score(), within(1e-9));
     }

@@ -10,7 +10,7 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
 /** An article as a model with layout features reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
-public final class Layout {
+public final class Layout implements PreparedArticle {
     private final Article article;
     private final Map<Integer, LineForm> forms;
     private final int[] paragraphOf;
@@ -106,24 +106,29 @@ public final class Layout {
                         article.paragraphs().stream().map(Paragraph::block).toList()));
     }
 
-    /** Returns the article to score. */
+    @Override
     public Article article() {
         return article;
     }
 
-    /** Returns the forms of its paragraphs, by index. */
+    @Override
     public Map<Integer, LineForm> forms() {
         return forms;
     }
 
-    /** Returns the number of lines in the original article. */
+    @Override
     public int lines() {
         return paragraphOf.length;
     }
 
-    /** Returns the index of the paragraph that contains an original line. */
+    @Override
     public int paragraphOf(int line) {
         return paragraphOf[line];
+    }
+
+    @Override
+    public boolean isJoined(int line) {
+        return lineCounts[paragraphOf[line]] > 1;
     }
 
     /** Returns the number of original lines in a paragraph. */

@@ -12,7 +12,7 @@ import org.parasift.classify.internal.text.WrappedLines;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
-class GuardsTest {
+class SafeguardsTest {
     private static final List<String> STORY = List.of(
             "Peru and Ecuador reopen their border after a dispute over smuggled fuel",
             "Peru and Ecuador have reopened the border bridge at Huaquillas, the foreign ministries of both countries said on"

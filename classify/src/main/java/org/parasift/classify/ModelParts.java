@@ -1,0 +1,75 @@
+package org.parasift.classify;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Knowledge;
+
+/**
+ * Holds the trained parts of a model and checks that they match.
+ *
+ * @param topic null if the model has no topic model
+ * @param tuning null if the model is not fine-tuned
+ */
+record ModelParts(
+        FeatureRecipe recipe,
+        List<String> labels,
+        Link link,
+        Scorer scorer,
+        Knowledge knowledge,
+        @Nullable TopicFilter topic,
+        @Nullable FineTuning tuning) {
+    ModelParts {
+        labels = List.copyOf(labels);
+        for (int i = 1; i < labels.size(); i++) {
+            if (labels.get(i - 1).compareTo(labels.get(i)) >= 0) {
+                throw new IllegalArgumentException("labels " + labels + " (expected sorted, each once)");
+            }
+        }
+        boolean one = scorer.outputs() == 1 && labels.size() == 2;
+        boolean either = link == Link.EITHER && scorer.outputs() >= 2;
+        if (labels.size() < 2 || (!one && !either && scorer.outputs() != labels.size())) {
+            throw new IllegalArgumentException(scorer.outputs() + " scores for labels " + labels);
+        }
+        if (recipe.weighting().idf() != knowledge.idf().isPresent()) {
+            throw new IllegalArgumentException(
+                    recipe.weighting().idf()
+                            ? "the recipe requires idf weights"
+                            : "the recipe does not use idf weights");
+        }
+        if (link == Link.EITHER && (labels.size() != 2 || scorer.outputs() < 2)) {
+            throw new IllegalArgumentException("link EITHER requires two labels and at least two scores, not "
+                    + scorer.outputs() + " of " + labels);
+        }
+        if (topic != null
+                && (link != Link.EITHER
+                        || scorer.outputs() != ScoredParagraph.TOPIC
+                        || !(scorer instanceof TreeScorer))) {
+            throw new IllegalArgumentException("a topic model requires a news model with two scores");
+        }
+        if (tuning != null && !canBeFineTuned(link, scorer)) {
+            throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
+        }
+        if (scorer instanceof LinearWeights weights && knowledge.idf().isPresent()) {
+            scorer = weights.sharing(knowledge.idf().get());
+        }
+    }
+
+    static boolean canBeFineTuned(Link link, Scorer scorer) {
+        return scorer instanceof TreeScorer && (link == Link.EITHER || scorer.outputs() == 1);
+    }
+
+    ModelParts with(Scorer other, Knowledge otherKnowledge) {
+        return new ModelParts(recipe, labels, link, other, otherKnowledge, topic, tuning);
+    }
+
+    /** Sets the topic filter, which replaces any topic score of the trees. */
+    ModelParts with(@Nullable TopicFilter other) {
+        Scorer rest = scorer instanceof TreeScorer trees ? LegacyStages.withoutTopicTrees(trees) : scorer;
+        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning);
+    }
+
+    ModelParts with(FineTuning other) {
+        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, other);
+    }
+}

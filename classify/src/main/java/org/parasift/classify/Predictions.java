@@ -1,0 +1,17 @@
+package org.parasift.classify;
+
+import java.util.Optional;
+import org.parasift.text.Paragraph;
+
+/** The predictions for one text or web page. Thread-safe. */
+interface Predictions {
+    Verdict verdict(Paragraph paragraph);
+
+    Explanation explanation(Paragraph paragraph);
+
+    /** Describes why the paragraph's own score drops it. */
+    String removalReason(Verdict verdict);
+
+    /** Returns the article's topic; empty without a topic model. */
+    Optional<Topic> topic();
+}
