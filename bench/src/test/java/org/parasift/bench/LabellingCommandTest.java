@@ -9,13 +9,14 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import picocli.CommandLine;
 
-/** The command on made-up articles, with the built-in model in place of one that has to be made. */
+/** Runs the command on synthetic articles, with the built-in model to save training one. */
 class LabellingCommandTest {
     private static final String[] PLACES = {"Oslo", "Lima", "Cairo", "Delhi", "Quito", "Seoul", "Rome", "Accra"};
 
@@ -53,7 +54,7 @@ class LabellingCommandTest {
     }
 
     @Test
-    void chosenAndRandomArticlesStandSideBySide() throws IOException {
+    void comparesChosenWithRandomArticles() throws IOException {
         Path model = model();
         articles(45);
         StringWriter out = new StringWriter();
@@ -66,8 +67,17 @@ class LabellingCommandTest {
         assertThat(tables.get(0).path("rows"))
                 .extracting(row -> row.path("labelled articles").asInt())
                 .containsExactly(5, 10, 20);
-        assertThat(tables.get(0).path("rows"))
-                .allSatisfy(row -> assertThat(row.path("F1, chosen").asDouble()).isBetween(0.0, 1.0));
+        List<Double> f1 = tables.get(0).findValues("F1, chosen").stream()
+                .map(JsonNode::asDouble)
+                .toList();
+        assertThat(f1)
+                .as("more articles never hurt on templated spam")
+                .hasSize(3)
+                .isSorted();
+        assertThat(f1.get(2)).as("20 articles teach the template").isGreaterThan(0.9);
+        assertThat(tables.get(0).findValues("precision, chosen"))
+                .extracting(JsonNode::asDouble)
+                .containsOnly(1.0);
         assertThat(tables.get(1).path("rows")).hasSize(1);
         assertThat(out.toString()).contains("# Labelling order").doesNotContain("Mug of the day");
     }

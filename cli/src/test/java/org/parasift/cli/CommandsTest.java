@@ -1,6 +1,7 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,7 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Locale;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
@@ -19,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.output.Console;
 
-/** The journeys through the verbs, each as its claim. */
+/** Tests the main use of each command. */
 class CommandsTest {
     private static final Path ARTICLE = Run.SEEDS.resolve("001_2224c2a5299d7cdb.txt");
 
@@ -210,10 +212,19 @@ class CommandsTest {
         assertThat(run.out()).contains("5 articles, 99 paragraphs scored", "two-line rule");
         JsonNode scores = JSON.readTree(json.toFile());
         assertThat(scores.path("labels")).extracting(JsonNode::asText).containsExactly("on-topic", "spam");
-        for (String share : new String[] {"accuracy", "macroF1", "averagePrecision", "brier", "ece"}) {
-            assertThat(scores.path(share).isNumber()).as(share).isTrue();
-            assertThat(scores.path(share).asDouble()).as(share).isBetween(0.0, 1.0);
+        // The model was trained on these rows and separates them, so the errors follow from the winning probabilities.
+        double[] doubt = Run.in(root, "", "classify", root.resolve("seeds/labels.csv"))
+                .out()
+                .lines()
+                .skip(1)
+                .mapToDouble(line -> 1 - Double.parseDouble(line.split(",", -1)[5]))
+                .toArray();
+        for (String metric : new String[] {"accuracy", "macroF1", "averagePrecision"}) {
+            assertThat(scores.path(metric).asDouble()).as(metric).isEqualTo(1);
         }
+        assertThat(scores.path("brier").asDouble())
+                .isCloseTo(Arrays.stream(doubt).map(d -> d * d).sum() / 99, within(1e-5));
+        assertThat(scores.path("ece").asDouble()).isCloseTo(Arrays.stream(doubt).sum() / 99, within(1e-5));
         assertThat(scores.path("perLabel").path("spam").path("support").asInt()).isEqualTo(24);
         assertThat(scores.path("perKind").path("teaser").path("support").asInt())
                 .isEqualTo(19);

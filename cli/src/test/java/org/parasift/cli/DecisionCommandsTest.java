@@ -1,6 +1,7 @@
 package org.parasift.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -128,9 +129,8 @@ class DecisionCommandsTest {
         assertThat(anyway.out()).contains("no guarantee: the model was trained on these articles");
     }
 
-    /** The labels follow even chance, the decisions the thresholds: what is dropped has scores of its own. */
     @Test
-    void evaluateScoresWhatIsDroppedBesideTheLikelierLabels() throws IOException {
+    void evaluateScoresDecisionsSeparatelyFromMostProbableLabels() throws IOException {
         Path strict = root.resolve("strict.psm");
         ModelFile.write(ModelFile.read(model).with(new DecisionPolicy("spam", 0.5, 1)), strict);
         String verdicts = Run.in(root, "", "classify", Run.SEEDS, "-m", strict).out();
@@ -150,7 +150,8 @@ class DecisionCommandsTest {
         assertThat(decisions.path("reviewed").asInt()).isEqualTo(reviewed);
         assertThat(decisions.path("recall").asDouble())
                 .isLessThan(figures.path("perLabel").path("spam").path("recall").asDouble());
-        assertThat(decisions.path("f1").asDouble()).isBetween(0.0, 1.0);
+        assertThat(decisions.path("f1").asDouble())
+                .isCloseTo(2.0 * decisions.path("droppedSpam").asInt() / (dropped + 24), within(1e-6));
         assertThat(decisions.path("interval95").path("f1").size()).isEqualTo(2);
         assertThat(decisions.path("interval95").path("kept").size()).isEqualTo(2);
     }

@@ -69,7 +69,7 @@ public record Choice(List<Tried> tried, Candidate best) {
             tried.add(new Tried(candidate, scores.accuracy(), scores.macroF1()));
         }
         Tried best = tried.stream()
-                .max(Comparator.comparingDouble(Tried::accuracy)) // the first of equals
+                .max(Comparator.comparingDouble(Tried::accuracy)) // a tie goes to the first
                 .orElseThrow();
         return new Choice(tried, best.candidate());
     }

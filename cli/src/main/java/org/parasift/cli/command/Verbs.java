@@ -32,10 +32,10 @@ public final class Verbs {
             .split(" ", -1));
 
     /** Commands that describe other commands. */
-    private static final Set<String> ABOUT_VERBS = Set.of("help", "completion", "man");
+    private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "man");
 
     /** Commands that classify text, by default with the built-in model. */
-    private static final Set<String> JUDGES = Set.of("classify", "clean", "evaluate", "explain");
+    private static final Set<String> CLASSIFYING = Set.of("classify", "clean", "evaluate", "explain");
 
     private Verbs() {}
 
@@ -44,8 +44,8 @@ public final class Verbs {
      * command.
      */
     public static void readAhead(String... args) {
-        boolean judges = args.length > 1 && JUDGES.contains(args[0]);
-        if (judges && Arrays.stream(args).noneMatch(arg -> arg.matches("-h|--help|-m.*|--model.*"))) {
+        boolean classifies = args.length > 1 && CLASSIFYING.contains(args[0]);
+        if (classifies && Arrays.stream(args).noneMatch(arg -> arg.matches("-h|--help|-m.*|--model.*"))) {
             Thread reader = new Thread(ParagraphClassifier::builtIn, "built-in model");
             reader.setDaemon(true);
             reader.setUncaughtExceptionHandler((thread, e) -> {}); // the command meets the same failure and reports it
@@ -58,7 +58,7 @@ public final class Verbs {
         if (args.length == 0 || !NAMES.contains(args[0])) {
             return NAMES;
         }
-        if (!ABOUT_VERBS.contains(args[0])) {
+        if (!ABOUT_COMMANDS.contains(args[0])) {
             return List.of(args[0]);
         }
         boolean one = args.length == 2 && NAMES.contains(args[1]) && !args[0].equals(args[1]);

@@ -178,7 +178,7 @@ public final class JsonReader extends DataReader {
         articles.see(fields.otherNames(), values, objects.line());
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
-        if (isPart && !labelled) {
+        if (isPart) {
             row = Optional.of(TableRow.of(
                     new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
         }

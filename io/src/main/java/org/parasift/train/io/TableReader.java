@@ -297,7 +297,7 @@ public final class TableReader extends DataReader {
                 }
             }
         }
-        boolean keep = !options.fields().isWanted(Field.LABEL) && row.end() - window.start() <= options.largest();
+        boolean keep = row.end() - window.start() <= options.largest();
         lastRow = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
         skipped.setLength(0);
         Optional<JsonObject> object =

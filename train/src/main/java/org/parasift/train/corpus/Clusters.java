@@ -101,7 +101,7 @@ public final class Clusters {
         return first;
     }
 
-    /** How many shingles two articles share. */
+    /** Counts the shingles that two articles share. */
     private static final class Shared {
         int rare;
         int common;

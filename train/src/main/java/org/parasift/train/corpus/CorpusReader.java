@@ -146,7 +146,7 @@ public final class CorpusReader {
             DigestInputStream hashed = Hashes.hashing(file);
             InputStream in = Decompression.open(hashed, name, Decompression.USUAL_RATIO);
             LabelledRows rows = LabelledRows.read(in, name, options, besideTexts);
-            hashed.transferTo(OutputStream.nullOutputStream()); // a reader need not take what it can't use
+            hashed.transferTo(OutputStream.nullOutputStream()); // hashes any bytes that the reader left unread
             hashes.put(Path.of(name).getFileName().toString(), Hashes.sha256(hashed));
             replaced += rows.replaced;
             notices.addAll(rows.notices);

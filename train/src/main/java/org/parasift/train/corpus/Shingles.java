@@ -7,7 +7,7 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Computes the shingles of an article, by which copies are found: a hash of every run of {@value #WORDS} words inside a
+ * Computes the shingles that identify copies of an article: a hash of every run of {@value #WORDS} words inside a
  * paragraph. A paragraph with fewer words is one shingle, so that copies of short texts are found too.
  */
 final class Shingles {
@@ -21,7 +21,7 @@ final class Shingles {
 
     private Shingles() {}
 
-    /** The distinct shingles of an article, ascending. */
+    /** Returns the distinct shingles of an article, in ascending order. */
     static long[] of(Article article) {
         long[] found = all(article);
         Arrays.sort(found);
@@ -34,7 +34,7 @@ final class Shingles {
         return Arrays.copyOf(found, distinct);
     }
 
-    /** The shingles of an article in the order of its text. */
+    /** Returns the shingles of an article in text order. */
     static long[] all(Article article) {
         TokenizedArticle tokenized = ROOM.get();
         tokenized.fill(article, Tokenizer.standard());

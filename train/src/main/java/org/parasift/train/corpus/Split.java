@@ -107,8 +107,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
     public static Split byText(Corpus corpus, int folds, long seed) {
         int[] cluster = Clusters.of(corpus.articles(), true);
         Map<Integer, List<Example>> groups = groups(corpus, cluster);
-        // Stratified: the groups of each label (a group has that of its first row) are dealt to the parts among
-        // themselves.
+        // Stratify by the label of each group's first row.
         TreeMap<String, List<List<Example>>> byLabel = new TreeMap<>();
         for (List<Example> group : shuffled(groups, seed)) {
             byLabel.computeIfAbsent(group.get(0).label(), label -> new ArrayList<>())
@@ -156,7 +155,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         Map<Integer, List<Example>> groups = groups(corpus, groupOf);
         List<List<Example>> order = new ArrayList<>(groups.values());
         if (groups.size() > LEAVE_ONE_OUT) {
-            // The largest first, each to the part with fewest rows: parts of equal size, in a seeded order.
+            // Assigning the largest groups first balances the folds. Ties keep their seeded order.
             order = shuffled(groups, seed);
             order.sort(Comparator.comparingInt((List<Example> group) -> -group.size()));
         }
@@ -174,16 +173,16 @@ public record Split(String name, List<List<Example>> parts, int groups) {
         for (List<List<Example>> stratum : strata) {
             int[] filled = new int[count];
             for (List<Example> group : stratum) {
-                int least = 0;
+                int smallest = 0;
                 for (int p = 1; p < count; p++) {
-                    if (filled[p] < filled[least] || (filled[p] == filled[least] && total[p] < total[least])) {
-                        least = p;
+                    if (filled[p] < filled[smallest] || (filled[p] == filled[smallest] && total[p] < total[smallest])) {
+                        smallest = p;
                     }
                 }
-                filled[least] += group.size();
-                total[least] += group.size();
+                filled[smallest] += group.size();
+                total[smallest] += group.size();
                 for (Example example : group) {
-                    partOf.put(example.article().id(), least);
+                    partOf.put(example.article().id(), smallest);
                 }
             }
         }

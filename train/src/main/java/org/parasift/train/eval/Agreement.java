@@ -23,7 +23,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
     private static final int ROUNDS = 2000;
 
     /** The minimum number of articles for an interval. */
-    private static final int FEWEST = 5;
+    private static final int MIN_ARTICLES = 5;
 
     public Agreement {
         differing = List.copyOf(differing);
@@ -124,7 +124,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
         WeightedMetrics answers = new WeightedMetrics(table);
         boolean several = labels.size() > 1;
         Scores.Interval interval = Scores.Interval.UNKNOWN;
-        if (several && table.articles >= FEWEST) {
+        if (several && table.articles >= MIN_ARTICLES) {
             Bootstrap drawn = new Bootstrap(table.articles, ROUNDS, seed, weight ->
                     new double[] {answers.confusion(weight).kappa()});
             interval = new Scores.Interval(drawn.low(0), drawn.high(0));

@@ -38,7 +38,7 @@ public enum Baselines {
         }
     };
 
-    /** The label these rules give. */
+    /** The label that the rules predict. */
     static final String SPAM = "spam";
 
     private final String title;
@@ -71,7 +71,7 @@ public enum Baselines {
         }
         Map<String, Long> count = rows.stream().collect(Collectors.groupingBy(Example::label, Collectors.counting()));
         String most = labels.stream()
-                .max(Comparator.comparingLong(label -> count.getOrDefault(label, 0L))) // the first of equals
+                .max(Comparator.comparingLong(label -> count.getOrDefault(label, 0L))) // a tie goes to the first
                 .orElseThrow();
         all.put("most frequent label", answers(labels, rows, row -> most));
         return all;

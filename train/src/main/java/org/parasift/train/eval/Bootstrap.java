@@ -19,7 +19,7 @@ final class Bootstrap {
     /** The sorted values of each metric over all rounds. */
     private final double[][] drawn;
 
-    /** @param figures of one round, given how often each article was drawn; always as many, and asked for by several threads */
+    /** @param figures computes a fixed number of metrics from the draw count of each article; called from several threads */
     Bootstrap(int articles, int rounds, long seed, Function<double[], double[]> figures) {
         this(articles, article -> article, articles, rounds, seed, figures);
     }

@@ -25,7 +25,7 @@ public final class Chances {
     private final List<Chance> pairs;
     private final List<Chance> given;
 
-    /** A probability, whether its label was right, and the number of the article. */
+    /** A probability, whether its label is the actual one, and the article index. */
     private record Chance(double probability, boolean hit, int article) {}
 
     /** The recall and precision when probabilities of at least {@code threshold} count as positive. */
@@ -99,7 +99,7 @@ public final class Chances {
         return band;
     }
 
-    /** Precision where recall first reaches each point of the grid; probabilities that are equal count together. */
+    /** Returns the precision at which recall first reaches each grid point. Tied probabilities count together. */
     private double[] precisionAt(double[] weight) {
         double all = 0;
         for (Chance chance : pairs) {

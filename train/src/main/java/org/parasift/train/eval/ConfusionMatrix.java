@@ -38,7 +38,7 @@ final class ConfusionMatrix {
         return count[truth][given];
     }
 
-    /** All rows. */
+    /** The total number of rows. */
     long rows() {
         long all = 0;
         for (long of : support) {

@@ -19,7 +19,7 @@ public enum Intervals {
     private static final int ROUNDS = 1000;
 
     /** The minimum number of articles for a bootstrap interval. */
-    private static final int FEWEST = 5;
+    private static final int MIN_ARTICLES = 5;
 
     /** Computes one round's metric from the article weights and their confusion matrix. */
     private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
@@ -41,7 +41,9 @@ public enum Intervals {
             int n = intervals.size();
             intervals.put(
                     name,
-                    rows.articles < FEWEST ? new double[] {0, 1} : new double[] {bootstrap.low(n), bootstrap.high(n)});
+                    rows.articles < MIN_ARTICLES
+                            ? new double[] {0, 1}
+                            : new double[] {bootstrap.low(n), bootstrap.high(n)});
         }
         return intervals;
     }
@@ -69,7 +71,7 @@ public enum Intervals {
         return figures;
     }
 
-    /** Where every article is one row, draws are counted straight into the cells of the confusion matrix. */
+    /** If every article has one row, draws are added directly to the confusion matrix. */
     private static Bootstrap byCell(PredictionTable rows, List<Figure> figures, long seed) {
         int labels = rows.labels.size();
         int[] cellOf = new int[rows.rows];

@@ -28,13 +28,13 @@ final class PermutationTest {
         SplittableRandom random = new SplittableRandom(seed);
         double[] swapped = new double[articles];
         double found = Math.abs(lead.applyAsDouble(swapped)) - SAME;
-        int asGreat = 1; // the observed lead counts as one permutation
+        int asExtreme = 1; // the observed lead counts as one permutation
         for (int round = 0; round < ROUNDS; round++) {
             for (int i = 0; i < articles; i++) {
                 swapped[i] = random.nextInt(2);
             }
-            asGreat += Math.abs(lead.applyAsDouble(swapped)) >= found ? 1 : 0;
+            asExtreme += Math.abs(lead.applyAsDouble(swapped)) >= found ? 1 : 0;
         }
-        return asGreat / (1.0 + ROUNDS);
+        return asExtreme / (1.0 + ROUNDS);
     }
 }

@@ -4,7 +4,7 @@ package org.parasift.train.eval;
 final class RadixSort {
     private RadixSort() {}
 
-    /** The indexes below {@code count}, the greatest value first as by {@link Double#compare}, equal ones in their order. */
+    /** Sorts the indexes below {@code count} by descending value, as ordered by {@link Double#compare}. The sort is stable. */
     static int[] descending(double[] values, int count) {
         long[] keys = new long[count];
         int[] order = new int[count];

@@ -109,7 +109,7 @@ final class WeightedMetrics {
                 tied = 0;
             }
         }
-        // Only the least probable rows can have the others: that is known without a loop.
+        // Any remaining hits are among the least probable rows, so no loop is needed.
         double all = confusion.support(label);
         sum += all == 0 ? 0 : (all - found) * all / confusion.rows();
         return all == 0 ? -1 : sum / all;
@@ -166,7 +166,7 @@ final class WeightedMetrics {
         final double[] probability;
         final int[] article;
 
-        /** How many rows an entry has, and how many of them have the label. */
+        /** The number of rows in each entry, and of those with the label. */
         final int[] rows;
 
         final int[] hits;

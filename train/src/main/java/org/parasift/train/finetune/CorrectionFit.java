@@ -27,7 +27,7 @@ final class CorrectionFit {
     private static final double FLAG_VALUE = 0.08;
 
     private static final int ODDS = 11;
-    private static final int MOST_PRIOR_ROUNDS = 160;
+    private static final int MAX_PRIOR_ROUNDS = 160;
 
     private CorrectionFit() {}
 
@@ -43,7 +43,7 @@ final class CorrectionFit {
         double release = release(newArticles);
         double flag = FLAG_VALUE * release;
         LogisticRegression regression = new LogisticRegression();
-        addPrior(regression, (int) Math.min(MOST_PRIOR_ROUNDS, Math.ceil(1 / (release * release))));
+        addPrior(regression, (int) Math.min(MAX_PRIOR_ROUNDS, Math.ceil(1 / (release * release))));
 
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {

@@ -18,7 +18,7 @@ import org.tribuo.provenance.SimpleDataSourceProvenance;
 
 /** Fits an L2-regularized binary logistic regression over numbered features with Tribuo's pure-Java LibLinear trainer. */
 final class LogisticRegression {
-    private static final int MOST_ITERATIONS = 100;
+    private static final int MAX_ITERATIONS = 100;
     private static final double TOLERANCE = 1e-4;
 
     /** Weights are rounded to this step, because LibLinear uses {@code Math.exp}, whose last bit depends on the platform. */
@@ -69,7 +69,7 @@ final class LogisticRegression {
      */
     Fit fit(int features, double cost, float negativeWeight) {
         LibLinearClassificationTrainer trainer = new LibLinearClassificationTrainer(
-                new LinearClassificationType(LinearType.L2R_LR), cost, MOST_ITERATIONS, TOLERANCE);
+                new LinearClassificationType(LinearType.L2R_LR), cost, MAX_ITERATIONS, TOLERANCE);
         if (negativeWeight != 1) {
             trainer.setLabelWeights(Map.of(NEGATIVE, negativeWeight));
         }

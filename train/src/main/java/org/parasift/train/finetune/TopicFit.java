@@ -26,11 +26,11 @@ record TopicFit(Model model, String description) {
     /** The fraction of on-topic articles that a filter may drop, to allow for borderline articles. */
     private static final double TOLERATED = 0.02;
 
-    /** The same for a filter that drops {@value #LEAST} off-topic articles for each on-topic one. */
+    /** The same for a filter that drops {@value #MIN_ARTICLES} off-topic articles for each on-topic one. */
     private static final double TOLERATED_IF_USEFUL = 0.05;
 
     /** The minimum number of on-topic articles, of off-topic articles, and of additional off-topic articles found. */
-    private static final int LEAST = 4;
+    private static final int MIN_ARTICLES = 4;
 
     private static final int FOLDS = 4;
     private static final double COST = 10;
@@ -55,9 +55,9 @@ record TopicFit(Model model, String description) {
         long lost = articles.stream().filter(a -> a.rejected() && a.onTopic()).count();
         long rejected = articles.stream().filter(Labelled::rejected).count() - lost;
         boolean accepted = lost <= TOLERATED * on.size()
-                || (rejected >= LEAST * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * on.size()));
+                || (rejected >= MIN_ARTICLES * lost && lost <= Math.max(1, TOLERATED_IF_USEFUL * on.size()));
         long found = accepted ? rejected : 0;
-        if (on.size() >= LEAST && off.size() >= found + LEAST) {
+        if (on.size() >= MIN_ARTICLES && off.size() >= found + MIN_ARTICLES) {
             Tokenizer tokenizer = base.recipe().compile(base.knowledge()).tokenizer();
             List<TopicModel> folds = IntStream.range(0, FOLDS)
                     .mapToObj(fold -> fit(without(on, fold), without(off, fold), tokenizer))
@@ -67,7 +67,7 @@ record TopicFit(Model model, String description) {
             long own = Arrays.stream(heldOut(off, folds))
                     .filter(probability -> probability < threshold)
                     .count();
-            if (own >= found + LEAST && 2 * own >= off.size()) {
+            if (own >= found + MIN_ARTICLES && 2 * own >= off.size()) {
                 return new TopicFit(
                         base.withTopicModel(fit(on, off, tokenizer).withThreshold(threshold)),
                         "filter learned from " + on.size() + " on-topic and " + off.size() + " off-topic articles");

@@ -37,7 +37,7 @@ final class BinaryDescent implements Descent {
             steps = new double[2 * size];
         }
         double score = gather(from, entries) + gatherGroups(row, entries);
-        // softmax of (-score, score): the gradient of the log-likelihood by the second's score
+        // the gradient of the log-likelihood with respect to the second label's score, from softmax(-score, score)
         double gradient = truth == 1 ? 1 / (1 + StrictMath.exp(2 * score)) : -1 / (1 + StrictMath.exp(-2 * score));
         gradient *= rows.weight(row);
         for (int i = 0; i < size; i++) {

@@ -19,12 +19,12 @@ import java.util.SplittableRandom;
  *
  * <ul>
  *   <li>Squared hinge: C.-J. Hsieh, K.-W. Chang, C.-J. Lin, S. S. Keerthi, S. Sundararajan, A dual coordinate descent method
- *       for large-scale linear SVM, ICML 2008, with their shrinking, and LibLinear's rule when to stop: all projected
+ *       for large-scale linear SVM, ICML 2008, with their shrinking, and LibLinear's stopping rule: all projected
  *       gradients lie within {@code eps}.
  *   <li>Logistic: H.-F. Yu, F.-L. Huang, C.-J. Lin, Dual coordinate descent methods for logistic regression and maximum
  *       entropy models, Machine Learning 85, 2011. The step is solved for {@code t = ln(a / (C - a))} instead of {@code a},
  *       where the equation is nearly a straight line and has no poles. It stops by the rule of LibLinear's primal solver,
- *       ten times as strict, for that takes few passes more: the gradient of the objective is
+ *       made ten times stricter, which costs few extra passes: the gradient of the objective is
  *       {@code eps / 10 * min(positive, negative) / rows} times what it was at {@code w = 0}.
  *   <li>Both: R.-E. Fan, K.-W. Chang, C.-J. Hsieh, X.-R. Wang, C.-J. Lin, LIBLINEAR: A library for large linear
  *       classification, JMLR 9, 2008.
@@ -34,10 +34,10 @@ import java.util.SplittableRandom;
  */
 final class DualSolver {
     /** The pass limit, after which LibLinear also switches to another method. */
-    static final int MOST_PASSES = 300;
+    static final int MAX_PASSES = 300;
 
     /** A smaller projected gradient changes nothing. */
-    private static final double LEAST_GRADIENT = 1e-12;
+    private static final double MIN_GRADIENT = 1e-12;
 
     /** How much stricter the stopping rule for logistic regression is than LibLinear's. */
     private static final double STRICTNESS = 0.1;
@@ -48,7 +48,7 @@ final class DualSolver {
     private final double eps;
     private final boolean logistic;
 
-    /** The sign and the cost of each row; cost 0 leaves a row out. */
+    /** The sign and the cost of each row; cost 0 excludes a row. */
     private final boolean[] positive;
 
     private final double[] cost;
@@ -97,7 +97,7 @@ final class DualSolver {
         return bias;
     }
 
-    /** Solves the problem; false if it does not converge in {@value #MOST_PASSES} passes. */
+    /** Solves the problem; false if it does not converge in {@value #MAX_PASSES} passes. */
     boolean solve() {
         return logistic ? logistic() : hinge();
     }
@@ -150,7 +150,7 @@ final class DualSolver {
         int[] order = active();
         int size = order.length;
         double highest = Double.POSITIVE_INFINITY;
-        for (int pass = 0; pass < MOST_PASSES; pass++) {
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
             double most = Double.NEGATIVE_INFINITY;
             double least = Double.POSITIVE_INFINITY;
             shuffle(order, size);
@@ -173,7 +173,7 @@ final class DualSolver {
                 }
                 most = Math.max(most, projected);
                 least = Math.min(least, projected);
-                if (Math.abs(projected) > LEAST_GRADIENT) {
+                if (Math.abs(projected) > MIN_GRADIENT) {
                     double before = dual[row];
                     dual[row] = Math.max(before - gradient / (squares[row] + diagonal), 0);
                     change(row, dual[row] - before);
@@ -207,7 +207,7 @@ final class DualSolver {
         double[] part = zero;
         // The gradient is computed only when its estimate is at most this.
         double worthMeasuring = enough;
-        for (int pass = 0; pass < MOST_PASSES; pass++) {
+        for (int pass = 0; pass < MAX_PASSES; pass++) {
             shuffle(order, order.length);
             double sum = 0;
             for (int row : order) {
@@ -238,7 +238,7 @@ final class DualSolver {
         return false;
     }
 
-    /** The length of {@code sum of part(i) y(i) x(i)}. */
+    /** Returns the norm of {@code sum of part(i) y(i) x(i)}. */
     private double norm(double[] part) {
         double[] sum = new double[rows.shared];
         double sumBias = 0;

@@ -155,7 +155,7 @@ final class FeatureMatrix {
                 .toArray();
     }
 
-    /** How many rows have each label. */
+    /** Counts the rows of each label. */
     int[] support() {
         int[] support = new int[labels.size()];
         for (int l : label) {
@@ -164,7 +164,7 @@ final class FeatureMatrix {
         return support;
     }
 
-    /** Weights of the labels in inverse proportion to their rows, 1 on average over the rows. */
+    /** Returns label weights that are inversely proportional to frequency and average 1 over the rows. */
     double[] balance() {
         // Single precision, for compatibility with stored models.
         return Arrays.stream(support())

@@ -17,7 +17,7 @@ import org.parasift.classify.Link;
 
 /** Trains with LibLinear itself. It is slower than {@link OneVsRest}, and is used if that does not converge. */
 final class LibLinearTrainer {
-    private static final int MOST_ITERATIONS = 1000;
+    private static final int MAX_ITERATIONS = 1000;
 
     /** LibLinear's parameter p, which only regression reads. */
     private static final double EPSILON_TUBE = 0.1;
@@ -31,12 +31,12 @@ final class LibLinearTrainer {
      */
     static LinearFit train(TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
         if (rows.weight != null) {
-            throw new IllegalStateException(spec + " did not converge in " + DualSolver.MOST_PASSES
+            throw new IllegalStateException(spec + " did not converge in " + DualSolver.MAX_PASSES
                     + " passes, and the LibLinear fallback does not support weighted rows");
         }
         SolverType solver =
                 spec.loss() == TrainerSpec.LibLinear.Loss.SVM ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;
-        Parameter parameter = new Parameter(solver, spec.cost(), spec.eps(), MOST_ITERATIONS, EPSILON_TUBE);
+        Parameter parameter = new Parameter(solver, spec.cost(), spec.eps(), MAX_ITERATIONS, EPSILON_TUBE);
         parameter.setRandom(new Random(new SplittableRandom(seed).split().nextLong()));
         int labels = rows.labels.size();
         if (spec.balanced()) {

@@ -14,7 +14,7 @@ import org.parasift.train.corpus.Example;
 
 /** Exports fitted weights as a {@link Model}, and checks that both give the same probabilities. */
 final class LinearExport {
-    /** How far an exported probability may be from the trained one. */
+    /** The maximum difference between an exported probability and the trained one. */
     static final double TOLERANCE = 1e-6;
 
     private LinearExport() {}

@@ -10,7 +10,7 @@ final class LinearFit implements LinearScorer {
     /** The bias of each label. */
     final double[] bias;
 
-    /** Column by column of the {@link FeatureMatrix}, for each label. */
+    /** The weights by {@link FeatureMatrix} column, then by label. */
     final double[] weights;
 
     LinearFit(Link link, double[] bias, double[] weights) {

@@ -68,7 +68,7 @@ final class MatrixExtractor {
         return counts.with(value);
     }
 
-    /** The features of rows, those of one article together. */
+    /** Extracts the features of rows, one article at a time. */
     static FeatureMatrix extract(List<Example> examples, List<String> labels, FeatureExtractor extractor) {
         int[] label = new int[examples.size()];
         int[] group = new int[examples.size()];
@@ -130,7 +130,7 @@ final class MatrixExtractor {
         }
     }
 
-    /** The matrix of all parts, keys replaced by their columns. */
+    /** Joins the parts into one matrix, replacing keys with column numbers. */
     private static FeatureMatrix join(List<String> labels, int[] label, int[] group, int[] start, Part[] parts) {
         int[] column = new int[start[label.length]];
         float[] value = new float[column.length];

@@ -107,7 +107,7 @@ final class MultinomialDescent implements Descent {
     private void read(int row) {
         int bits = 0;
         for (int line = 0; line < stride - 1 + CACHE_LINE; line += CACHE_LINE) {
-            int offset = Math.min(line, stride - 1); // a column need not begin where a line does
+            int offset = Math.min(line, stride - 1); // columns are not aligned to cache lines
             for (int i = rows.start[row], end = rows.start[row + 1]; i < end; i++) {
                 bits |= Float.floatToRawIntBits(state[stride * rows.column[i] + offset]);
             }
@@ -193,7 +193,7 @@ final class MultinomialDescent implements Descent {
         }
     }
 
-    /** Scores become probabilities, and these the gradient of the log-likelihood by the scores. */
+    /** Converts the scores to the gradient of the log-likelihood with respect to them. */
     private void toGradient(int truth, double weight) {
         float max = gradient[0];
         for (float score : gradient) {

@@ -81,7 +81,7 @@ final class OneVsRest {
         }
     }
 
-    /** Solves all problems; empty if one does not converge in {@link DualSolver#MOST_PASSES} passes. */
+    /** Solves all problems; empty if one does not converge in {@link DualSolver#MAX_PASSES} passes. */
     Optional<Solved> solve() {
         return solve(new boolean[rows.size()], Optional.empty());
     }

@@ -60,7 +60,7 @@ public final class PlattScaling {
             double size = 1;
             while (size >= 1e-10) {
                 if (slope + size * stepSlope == slope && intercept + size * stepIntercept == intercept) {
-                    return new double[] {slope, intercept}; // nor does any smaller step move the line
+                    return new double[] {slope, intercept}; // smaller steps would change nothing either
                 }
                 double newLoss =
                         loss(margin, truth, high, low, slope + size * stepSlope, intercept + size * stepIntercept);

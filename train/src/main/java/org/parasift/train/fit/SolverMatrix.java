@@ -28,10 +28,10 @@ final class SolverMatrix {
     final float[] groupValue;
     final int[] groupCount;
 
-    /** The weight of each row; null if all weigh 1. */
+    /** The weight of each row; null if all weights are 1. */
     private final float @Nullable [] weight;
 
-    /** For each column of the {@link FeatureMatrix} its shared column, or the complement of its group. */
+    /** Maps each {@link FeatureMatrix} column to its shared column, or the complement of its group. */
     private final int[] place;
 
     SolverMatrix(FeatureMatrix rows) {
@@ -127,12 +127,12 @@ final class SolverMatrix {
         return Math.addExact(shared, groups());
     }
 
-    /** Where a column of the {@link FeatureMatrix} is, if shared columns are counted first and then groups. */
+    /** Returns the index of a {@link FeatureMatrix} column, counting shared columns first and then groups. */
     int column(int of) {
         return place[of] >= 0 ? place[of] : shared + ~place[of];
     }
 
-    /** The weight of a column of the {@link FeatureMatrix}, out of those of shared columns and of groups. */
+    /** Looks up the weight of a {@link FeatureMatrix} column among those of the shared columns and groups. */
     double weight(int of, double[] sharedWeights, double[] groupWeights) {
         int at = place[of];
         return at >= 0 ? sharedWeights[at] : groupWeights[~at];

@@ -24,7 +24,7 @@ import org.parasift.train.corpus.Example;
  * of all features of the given rows, which also detects key collisions.
  */
 public final class StrongestFeatures {
-    /** How many features of each label are named. */
+    /** The number of named features per label. */
     private static final int STRONGEST = 100;
 
     private StrongestFeatures() {}
@@ -88,7 +88,7 @@ public final class StrongestFeatures {
         throw new IllegalStateException("key " + Long.toHexString(key) + " had another name than " + other);
     }
 
-    /** The keys of the strongest features of each label. */
+    /** Returns the keys of the highest-weighted features of each label. */
     static Set<Long> keys(Model model) {
         return IntStream.range(0, model.labels().size())
                 .parallel()
@@ -100,7 +100,7 @@ public final class StrongestFeatures {
 
     /** Returns the model's highest-weighted rows for a label. */
     private static Collection<Integer> strongest(Model model, int label) {
-        // The least of them first; of equal weights the later row.
+        // A min-heap by weight; in a tie, the later row is evicted first.
         PriorityQueue<Integer> strongest =
                 new PriorityQueue<>(Comparator.comparingDouble((Integer row) -> model.weight(row, label))
                         .thenComparing(Comparator.reverseOrder()));

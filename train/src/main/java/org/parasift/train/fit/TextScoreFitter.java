@@ -92,7 +92,7 @@ public final class TextScoreFitter {
         FeatureMatrix some = rows.subset(chosen);
         double[] rarity = byRarity ? some.rarity() : new double[0];
         LinearFit fitted = LinearTrainer.train(trainer, byRarity ? some.times(rarity) : some, seed);
-        // Log-odds are the difference of two softmax scores, but half of that of two opposite one-against-the-rest
+        // Log-odds are the difference of two softmax scores, but half of that of two opposite one-vs-rest
         // scores.
         double part = fitted.link == Link.ONE_VS_REST ? 0.5 : 1;
         double[] weights = new double[rows.columns()];

@@ -36,7 +36,7 @@ record ArticleSection(ReportData report) {
                 .and("decides", decides());
     }
 
-    /** Whether the labels are those that the model's policy decides on. */
+    /** Returns whether the labels include the one that the model drops. */
     private boolean decides() {
         return report.labels().contains(report.model().policy().dropLabel());
     }

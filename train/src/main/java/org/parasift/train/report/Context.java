@@ -22,7 +22,7 @@ import org.parasift.token.Tailoring;
  */
 public final class Context {
     /** The overlap from which a paragraph counts as repeated in another one. */
-    private static final float MOST = 0.5f;
+    private static final float MIN_OVERLAP = 0.5f;
 
     private final FeatureExtractor extractor = new FeatureRecipe(
                     EnumSet.of(Tailoring.ACCENT_APOSTROPHE),
@@ -91,14 +91,14 @@ public final class Context {
     private void repeats(List<String> facts, Article article, int paragraph, float[] row) {
         if (is(row, "repetition:equal-before")) {
             facts.add("repeats " + mostSimilar(article, paragraph, 0, paragraph));
-        } else if (value(row, "repetition:runs-before") >= MOST) {
+        } else if (value(row, "repetition:runs-before") >= MIN_OVERLAP) {
             facts.add(percent(value(row, "repetition:runs-before")) + " of it appears in "
                     + mostSimilar(article, paragraph, 0, paragraph));
         }
         int last = article.paragraphs().size();
         if (is(row, "repetition:equal-after")) {
             facts.add("is repeated by " + mostSimilar(article, paragraph, paragraph + 1, last));
-        } else if (value(row, "repetition:runs-after") >= MOST) {
+        } else if (value(row, "repetition:runs-after") >= MIN_OVERLAP) {
             facts.add(percent(value(row, "repetition:runs-after")) + " of it appears again in "
                     + mostSimilar(article, paragraph, paragraph + 1, last));
         }

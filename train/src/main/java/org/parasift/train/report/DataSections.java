@@ -61,7 +61,7 @@ record DataSections(ReportData report) {
         for (Decision decision : Decision.values()) {
             long all = counts.rows(decision);
             long spam = counts.spam(decision);
-            if (decision != Decision.REVIEW || policy.review() < policy.drop()) {
+            if (decision != Decision.REVIEW || policy.review() < policy.drop() || all > 0) {
                 rows.add(List.of(decision.name(), Figures.count(all), Figures.count(spam), Figures.count(all - spam)));
             }
         }

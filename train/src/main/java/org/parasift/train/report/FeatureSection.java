@@ -57,7 +57,7 @@ record FeatureSection(ReportData report) {
                     column.size() / strongest.get(0).size(),
                     Figures.score(column.size())
                             + (report.labels().size() == 2
-                                    ? ", for " + report.labels().get(1) + " in " + Figures.percent(column.forIt())
+                                    ? ", for " + report.labels().get(1) + " in " + Figures.percent(column.positive())
                                     : "")));
         }
         return View.of("bars", shares)

@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 final class Figures {
     private Figures() {}
 
-    /** A score with three decimals. */
+    /** Formats a score with three decimals. */
     static String score(double value) {
         return String.format(Locale.ROOT, "%.3f", value);
     }
 
-    /** A probability that does not claim certainty: {@code 0.97}, {@code >0.999}. */
+    /** Formats a probability without rounding it to 0 or 1: {@code 0.97}, {@code >0.999}. */
     static String probability(double value) {
         if (value < 0.001) {
             return "<0.001";
@@ -26,7 +26,7 @@ final class Figures {
                 : String.format(Locale.ROOT, "%.2f", value);
     }
 
-    /** A threshold as it was set, to the last digit. */
+    /** Formats a threshold with all its digits. */
     static String threshold(double value) {
         return Double.toString(value);
     }
@@ -36,12 +36,12 @@ final class Figures {
         return String.format(Locale.ROOT, "%.1f%%", 100 * share);
     }
 
-    /** A count with commas. */
+    /** Formats a count with thousands separators. */
     static String count(long count) {
         return String.format(Locale.ROOT, "%,d", count);
     }
 
-    /** A count with its noun: {@code 1 article}, {@code 5 articles}. */
+    /** Formats a count and its noun: {@code 1 article}, {@code 5 articles}. */
     static String count(long count, String noun) {
         return count(count) + " " + noun + (count == 1 ? "" : "s");
     }
@@ -54,7 +54,7 @@ final class Figures {
                         .toList();
     }
 
-    /** A contribution with its sign; a real minus, as wide as the plus. */
+    /** Formats a signed number. The minus sign is U+2212, which is as wide as the plus. */
     static String signed(double value) {
         return String.format(Locale.ROOT, "%+.2f", value).replace('-', '−');
     }

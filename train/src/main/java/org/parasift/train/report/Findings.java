@@ -25,13 +25,13 @@ import org.parasift.train.eval.Prediction;
  * explained.
  */
 public final class Findings {
-    /** The most articles shown. */
+    /** The maximum number of articles shown. */
     static final int ARTICLES = 40;
 
-    /** No further article is shown once this many paragraphs are. */
+    /** No article is added after this many paragraphs. */
     static final int PARAGRAPHS = 1500;
 
-    /** The most errors shown. */
+    /** The maximum number of errors shown. */
     static final int ERRORS = 20;
 
     private static final int REASONS = 4;
@@ -50,9 +50,9 @@ public final class Findings {
      *
      * @param column the feature name
      * @param size the mean absolute contribution
-     * @param forIt the fraction of rows in which the contribution was positive
+     * @param positive the fraction of rows in which the contribution was positive
      */
-    record Influence(String column, double size, double forIt) {}
+    record Influence(String column, double size, double positive) {}
 
     /**
      * Adds the predictions of one fold, or of a whole evaluation.
@@ -84,7 +84,7 @@ public final class Findings {
         });
     }
 
-    /** Explains rows of an article, which is read once. */
+    /** Explains rows of one article, analysing it once. */
     private void explain(ParagraphClassifier classifier, Article article, List<Example> rows) {
         List<Explanation> all = rows.size() > 1 ? classifier.explain(article) : List.of();
         for (Example row : rows) {
@@ -103,7 +103,7 @@ public final class Findings {
                         reason.feature(),
                         new Influence(
                                 reason.feature(), Math.abs(reason.contribution()), reason.contribution() > 0 ? 1 : 0),
-                        (sum, one) -> new Influence(sum.column, sum.size + one.size, sum.forIt + one.forIt));
+                        (sum, one) -> new Influence(sum.column, sum.size + one.size, sum.positive + one.positive));
             }
         }
     }
@@ -111,7 +111,7 @@ public final class Findings {
     /** Returns the most important features of a tree model, or nothing for other models. */
     List<Influence> influences(int most) {
         return influences.values().stream()
-                .map(sum -> new Influence(sum.column, sum.size / sampled, sum.forIt / sampled))
+                .map(sum -> new Influence(sum.column, sum.size / sampled, sum.positive / sampled))
                 .sorted(Comparator.comparingDouble((Influence mean) -> -mean.size))
                 .limit(most)
                 .toList();
@@ -138,7 +138,7 @@ public final class Findings {
         return worst(List.copyOf(predictions.values()));
     }
 
-    /** The articles to show, those with most errors first. */
+    /** Returns the articles to show, by descending number of errors. */
     List<List<Prediction>> articles() {
         return articles(List.copyOf(predictions.values()));
     }

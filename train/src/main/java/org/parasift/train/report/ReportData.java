@@ -11,7 +11,7 @@ import org.parasift.train.eval.Prediction;
 
 /** The data that the sections of the page show; {@link Report} describes each part. */
 interface ReportData {
-    /** The label whose recall and precision are shown, where it is one of two. */
+    /** The label whose recall and precision are shown for binary data. */
     String SPAM = "spam";
 
     Corpus corpus();
@@ -36,18 +36,18 @@ interface ReportData {
         return labels().size() == 2 && labels().contains(SPAM);
     }
 
-    /** How many articles were scored. */
+    /** Returns the number of scored articles. */
     default long articles() {
         return Example.byArticle(predictions().stream().map(Prediction::example).toList())
                 .size();
     }
 
-    /** What the data consists of: {@code text} or {@code article}. */
+    /** Returns the unit of the data: {@code text} or {@code article}. */
     default String noun() {
         return corpus().plain() ? "text" : "article";
     }
 
-    /** A count of what is scored: {@code 5 paragraphs}. */
+    /** Formats a number of rows: {@code 5 paragraphs}. */
     default String rows(long count) {
         return Figures.count(count, corpus().plain() ? "text" : "paragraph");
     }

@@ -19,7 +19,7 @@ import org.parasift.train.report.internal.BarChart;
 /** The main scores, the comparison with baselines and the caveats. */
 record SummarySection(ReportData report) {
     /** Further files are counted rather than named. */
-    private static final int MOST_NAMES = 3;
+    private static final int MAX_NAMES = 3;
 
     View view() {
         Scores scores = report.evaluation().scores();
@@ -82,10 +82,10 @@ record SummarySection(ReportData report) {
         if (files.isEmpty()) {
             return "these articles";
         }
-        return files.size() > MOST_NAMES ? files.size() + " of these files" : String.join(", ", files);
+        return files.size() > MAX_NAMES ? files.size() + " of these files" : String.join(", ", files);
     }
 
-    /** Whether the model has learned the labels that it is scored on. */
+    /** Returns whether the model was trained on the rows that it is scored on. */
     private boolean known() {
         return !files().isEmpty() || report.evaluation().onTrainingData();
     }

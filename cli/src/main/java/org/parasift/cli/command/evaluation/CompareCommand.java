@@ -86,8 +86,8 @@ public final class CompareCommand extends BaseCommand {
                 fair.stream().anyMatch(row -> leaked.contains(row.article().id()));
         PairedComparison comparison = PairedComparison.of(
                 labels,
-                Evaluation.predictions(one, labels, fair),
-                Evaluation.predictions(two, labels, fair),
+                Evaluation.decisions(one, labels, fair),
+                Evaluation.decisions(two, labels, fair),
                 unit.of(corpus),
                 seed);
         ObjectNode figures = comparison.toJson();

@@ -1,17 +1,11 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
-import java.net.URI;
-import java.net.URL;
-import java.nio.file.FileSystemAlreadyExistsException;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.cli.command.ExitCode;
@@ -22,30 +16,23 @@ import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.TrainingText;
-import org.parasift.text.Article;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
-import org.parasift.train.ModelSelection;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.finetune.FineTuner;
-import org.parasift.train.fit.Fitter;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.LearningCurve;
-import org.parasift.train.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Trains a model and scores it by cross-validation. */
+/** Parses the options of {@code train} and passes control to the {@code *Training} class of the selected mode. */
 @Command(
         name = "train",
         header = "Trains a model on labelled data.",
@@ -159,7 +146,7 @@ public final class TrainCommand extends BaseCommand {
 
     @Override
     protected int run() throws IOException {
-        Path from = data == null ? seeds() : data;
+        Path from = data == null ? Seeds.folder(console) : data;
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
@@ -173,29 +160,27 @@ public final class TrainCommand extends BaseCommand {
                     shipped == null || (preset == null && data == null),
                     "--shipped cannot be combined with --preset or DATA");
             check(!report.isWanted(), "--report cannot be combined with --preset or --shipped");
-            Path news = TrainingText.near(console.root().resolve("model").resolve("news.psm"));
-            NewsTraining training = new NewsTraining(console, seed, output == null ? news : output);
             if (shipped != null) {
-                return training.shipped(shipped);
+                new ShippedTraining(console, seed).run(shipped, output("news.psm"));
+            } else {
+                check(data != null && !unlabelled.isEmpty(), "--preset news requires DATA and --unlabelled DIR");
+                XGBoostLibrary.require();
+                new PresetTraining(console, seed).run(columns.read(console, data), unlabelled, output("news.psm"));
             }
-            check(data != null && !unlabelled.isEmpty(), "--preset news requires DATA and --unlabelled DIR");
-            XGBoostLibrary.require();
-            return training.preset(columns.read(console, data), unlabelled);
+            return ExitCode.DONE;
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
-        Path to = output == null
-                ? TrainingText.near(console.root().resolve("model").resolve("parasift.psm"))
-                : output;
+        Path to = output("parasift.psm");
         if (TribuoTraining.applies(candidates.all(), to)) {
             return TribuoTraining.run(this, columns, candidates.all(), settings(from, to));
         }
         if (!modelOut) {
-            train(from, to);
+            train(settings(from, to));
             return ExitCode.DONE;
         }
         Path folder = Files.createTempDirectory("parasift");
         try {
-            Model model = train(from, folder.resolve("parasift.psm"));
+            Model model = train(settings(from, folder.resolve("parasift.psm")));
             ModelOption.write(console, model, Path.of("-"));
         } finally {
             for (String name : List.of("parasift.psm", "manifest.json", "metrics.json", "")) {
@@ -203,22 +188,6 @@ public final class TrainCommand extends BaseCommand {
             }
         }
         return ExitCode.DONE;
-    }
-
-    /** Locates the seeds: in the folder that the launcher names, in the checkout, or in the program's jar. */
-    private Path seeds() throws IOException {
-        String named = System.getProperty("parasift.seeds", "");
-        Path folder = named.isEmpty() ? console.root().resolve("seeds") : Path.of(named);
-        URL packed = TrainCommand.class.getResource("/seeds/labels.csv");
-        if (Files.exists(folder) || packed == null || !packed.getProtocol().equals("jar")) {
-            return TrainingText.near(folder);
-        }
-        URI jar = URI.create(packed.toString());
-        try {
-            return FileSystems.newFileSystem(jar, Map.of()).getPath("seeds"); // stays open until the program ends
-        } catch (FileSystemAlreadyExistsException e) {
-            return FileSystems.getFileSystem(jar).getPath("seeds");
-        }
     }
 
     private TrainRun.Settings settings(Path from, Path to) {
@@ -236,38 +205,44 @@ public final class TrainCommand extends BaseCommand {
                 to);
     }
 
-    private Model train(Path from, Path to) throws IOException {
-        TrainRun.Settings settings = settings(from, to);
-        Findings findings = new Findings();
-        boolean modelOut = OptionValues.isDash(output);
-        Trained trained;
-        try (Watch watch = new Watch(findings)) {
-            watch.step("reading", 0, 1);
-            Corpus corpus = columns.read(console, from).trainable();
-            boolean fineTune = scratchOption().isEmpty() && FineTuneRun.supports(corpus);
-            if (!fineTune && given(BASE_OPTIONS).isPresent()) {
-                throw new InputException(
-                        corpus.file(),
-                        0,
-                        (corpus.plain() ? "single texts" : "articles") + " labelled "
-                                + String.join(", ", corpus.labels()),
-                        "articles labelled on-topic and spam, which "
-                                + given(BASE_OPTIONS).get() + " requires");
-            }
-            trained = fineTune ? fineTune(corpus, settings, watch) : fromScratch(corpus, settings, watch);
-        }
-        console.describe(trained.text(), modelOut || report.instead());
-        if (report.isWanted()) {
-            findings.add(Optional.empty(), trained.result().predictions()); // calibrated, replacing those of the folds
-            report.write(console, page(trained, findings));
-        }
-        console.out().flush();
-        return trained.result().model();
+    private Path output(String name) {
+        return output != null
+                ? output
+                : TrainingText.near(console.root().resolve("model").resolve(name));
     }
 
-    /** Holds a finished run, its summary, and a way to repeat its fit on fewer rows. */
-    private record Trained(
-            TrainRun.Result result, String text, LearningCurve.Learner learner, Optional<ModelSelection> selection) {}
+    private Model train(TrainRun.Settings settings) throws IOException {
+        boolean toFile = !OptionValues.isDash(output);
+        FinishedRun run;
+        Findings findings = new Findings();
+        try (ProgressBar bar = new ProgressBar(console, false)) {
+            TrainRun.Progress progress = new Watch(bar, report.isWanted() ? findings : null);
+            progress.step("reading", 0, 1);
+            Corpus corpus = columns.read(console, settings.data()).trainable();
+            run = fineTunes(corpus)
+                    ? new FineTuneTraining(console, base, progress, toFile).run(corpus, settings)
+                    : new ScratchTraining(candidates.all(), progress, toFile).run(corpus, settings);
+        }
+        console.describe(run.summary(), !toFile || report.instead());
+        if (report.isWanted()) {
+            Optional<LearningCurve> curve = noLearningCurve ? Optional.empty() : run.learningCurve(console, settings);
+            report.write(console, run.report(findings, curve, ReportOption.command(spec)));
+        }
+        return run.result().model();
+    }
+
+    /** Decides whether to fine-tune, and rejects the options of fine-tuning if the data does not allow it. */
+    private boolean fineTunes(Corpus corpus) {
+        Optional<String> tuning = given(BASE_OPTIONS);
+        if (tuning.isPresent() && !FineTuneRun.supports(corpus)) {
+            throw new InputException(
+                    corpus.file(),
+                    0,
+                    (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
+                    "articles labelled on-topic and spam, which " + tuning.get() + " requires");
+        }
+        return scratchOption().isEmpty() && FineTuneRun.supports(corpus);
+    }
 
     private Optional<String> scratchOption() {
         if (fromScratch) {
@@ -282,103 +257,20 @@ public final class TrainCommand extends BaseCommand {
                 .findFirst();
     }
 
-    private Trained fineTune(Corpus corpus, TrainRun.Settings settings, Watch watch) throws IOException {
-        Model model = base.readNews(console);
-        String name = base.isBuiltIn()
-                ? base.shown()
-                : String.valueOf(Path.of(base.shown()).getFileName());
-        FineTuneRun.Result run =
-                FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, seedArticles(corpus)), watch);
-        FineTuner tuner = new FineTuner(model, seed);
-        return new Trained(
-                run.training(),
-                TrainingText.of(run, settings.data(), !OptionValues.isDash(output)),
-                run.selection().fineTuned() ? tuner::fit : learner(run.training(), settings),
-                Optional.of(run.selection()));
-    }
-
-    /** Returns the seeds, which were in view while the built-in model was developed. */
-    private List<Article> seedArticles(Corpus corpus) throws IOException {
-        if (data == null) {
-            return corpus.articles();
-        }
-        Path folder = seeds();
-        try {
-            return CorpusReader.readSeeds(folder).articles();
-        } catch (IOException | InputException e) {
-            return List.of(); // the seeds only add a warning, and training on other data must work without them
-        }
-    }
-
-    private Trained fromScratch(Corpus corpus, TrainRun.Settings settings, Watch watch) throws IOException {
-        List<Choice.Candidate> tried = candidates.all();
-        Optional<Choice> choice = tried.size() > 1
-                ? Optional.of(Choice.of(corpus, settings, tried, (what, done, of) -> watch.step(what, done, of)))
-                : Optional.empty();
-        TrainRun.Settings best =
-                choice.map(found -> settings.with(found.best())).orElse(settings);
-        TrainRun.Result result = TrainRun.run(corpus, best, choice, watch);
-        String text = TrainingText.of(
-                result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), !OptionValues.isDash(output));
-        return new Trained(result, text, learner(result, best), Optional.empty());
-    }
-
-    private LearningCurve.Learner learner(TrainRun.Result result, TrainRun.Settings settings) {
-        return rows -> Fitter.fit(rows, result.model().recipe(), settings.trainer(), seed);
-    }
-
-    /** Shows progress, and collects the findings for a report if one was requested. */
-    private final class Watch implements TrainRun.Progress, AutoCloseable {
-        private final Findings findings;
-        private final ProgressBar progress = new ProgressBar(console, false);
-
-        Watch(Findings findings) {
-            this.findings = findings;
-        }
-
+    /** Shows progress, and collects the findings for a report unless they are null. */
+    private record Watch(ProgressBar bar, @Nullable Findings findings) implements TrainRun.Progress {
         @Override
         public void step(String what, int done, int of) {
             if (done < of) {
-                progress.step((double) done / of, what);
+                bar.step((double) done / of, what);
             }
-        }
-
-        @Override
-        public void close() {
-            progress.close();
         }
 
         @Override
         public void fold(Optional<Model> model, List<Prediction> predictions) {
-            if (report.isWanted()) {
+            if (findings != null) {
                 findings.add(model, predictions);
             }
         }
-    }
-
-    private Report page(Trained trained, Findings findings) {
-        TrainRun.Result result = trained.result();
-        boolean heldOutScores = !result.evaluation().onTrainingData();
-        Optional<LearningCurve> curve = Optional.empty();
-        if (!noLearningCurve && heldOutScores) {
-            console.say("learning curve");
-            Set<String> known = Set.copyOf(result.evaluation().leaked());
-            Corpus unseen = result.corpus().without(known);
-            Split split = known.isEmpty()
-                    ? result.split()
-                    : heldOut == HeldOutGroup.SITE ? Split.bySite(unseen, seed) : Split.of(unseen, seed);
-            curve = Optional.of(LearningCurve.of(unseen, split, trained.learner(), seed));
-        }
-        Report page = new Report(
-                result.corpus(),
-                heldOutScores ? Optional.of(result.split()) : Optional.empty(),
-                result.evaluation(),
-                result.predictions(),
-                result.model(),
-                findings,
-                curve,
-                result.warnings(),
-                ReportOption.command(spec));
-        return trained.selection().map(page::withSelection).orElse(page);
     }
 }

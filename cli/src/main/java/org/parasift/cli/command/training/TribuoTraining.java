@@ -17,7 +17,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
 
-/** The part of {@code parasift train} that saves a model in Tribuo's format. */
+/** Implements {@code train} for models that are saved in Tribuo's format. */
 final class TribuoTraining {
     private static final String SUFFIX = ".tribuo";
 
