@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.PageMetadata;
 
 /** Collects what a page declares about itself. JSON-LD takes precedence over Open Graph, and that over other tags. */
@@ -28,7 +30,9 @@ final class DeclaredMetadata {
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
             .build();
-    private static final Pattern ARTICLE_TYPE = Pattern.compile("(Article|BlogPosting|Report|Review)\"");
+    private static final Pattern ARTICLE_TYPE =
+            Pattern.compile("(Article|BlogPosting|Report|(?<!Claim|Media|User|Employer)Review)\"");
+    private static final Pattern URL_VARIATION = Pattern.compile("^(https?:)?//(www\\.)?|/?#.*|/$");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
     /** The values of each meta tag by its lower-case name; other elements are in angle brackets. */
@@ -38,6 +42,17 @@ final class DeclaredMetadata {
     private final Map<String, String> namesById = new HashMap<>();
     private JsonNode webPage = MissingNode.getInstance();
 
+    /** A fact check has its own author and date, which stand for the page's only if it declares no others. */
+    private JsonNode factCheck = MissingNode.getInstance();
+
+    private @Nullable JsonNode article;
+    private final String address;
+
+    /** Creates a collector for a page whose name may be its URL. */
+    DeclaredMetadata(String address) {
+        this.address = address;
+    }
+
     /** Records an element if it declares something. */
     void visit(Element element) {
         switch (element.normalName()) {
@@ -46,6 +61,7 @@ final class DeclaredMetadata {
                 put("<lang>", element.attr("xml:lang"));
             }
             case "title" -> put("<title>", element.wholeText());
+            case "base" -> put("<base>", element.attr("href"));
             case "link" ->
                 put("<canonical>", element.attr("rel").equalsIgnoreCase("canonical") ? element.attr("href") : "");
             case "meta" -> {
@@ -88,6 +104,8 @@ final class DeclaredMetadata {
             String type = item.path("@type").toString();
             if (ARTICLE_TYPE.matcher(type).find()) {
                 articles.add(item);
+            } else if (type.contains("ClaimReview") && factCheck.isMissingNode()) {
+                factCheck = item;
             } else if (type.contains("WebPage\"") && webPage.isMissingNode()) {
                 webPage = item;
             }
@@ -105,7 +123,8 @@ final class DeclaredMetadata {
                 first(text(article.path("headline")), tag("og:title", "twitter:title", "dc.title", "<title>")),
                 first(
                         authors(article.path("author")),
-                        authors("article:author", "author", "dc.creator", "dcterms.creator", "citation_author")),
+                        authors("article:author", "author", "dc.creator", "dcterms.creator", "citation_author"),
+                        authors(factCheck.path("author"))),
                 first(
                         text(article.path("datePublished")),
                         tag("article:published_time", "og:article:published_time", "datepublished"),
@@ -117,16 +136,13 @@ final class DeclaredMetadata {
                                 "pubdate",
                                 "publishdate",
                                 "dc.date",
-                                "date")),
+                                "date"),
+                        text(factCheck.path("datePublished"))),
                 first(
                         tag("<lang>"),
                         text(article.path("inLanguage")),
                         tag("content-language", "og:locale", "dc.language", "language")),
-                first(
-                        tag("<canonical>", "og:url"),
-                        text(article.path("url")),
-                        text(article.path("mainEntityOfPage")),
-                        text(article.path("mainEntityOfPage").path("@id"))));
+                resolve(first(tag("<canonical>", "og:url"), first(urls(article))), first(urls(article))));
     }
 
     /** Returns every declared form of the title. */
@@ -151,15 +167,69 @@ final class DeclaredMetadata {
                 : body.asText("");
     }
 
-    /** Returns the article with the page's own URL, or else the first one. */
+    /** Returns the item that best matches the page, or the first in a tie. Call it after the last {@link #visit}. */
     private JsonNode article() {
-        String url = tag("<canonical>", "og:url");
-        return articles.stream()
-                .filter(item -> articles.size() > 1
-                        && !url.isEmpty()
-                        && item.path("url").asText().equals(url))
+        if (article == null) {
+            String url = comparable(first(tag("<canonical>", "og:url"), address.contains("://") ? address : ""));
+            String titles = tag("og:title") + "\n" + tag("<title>");
+            article = articles.stream()
+                    .filter(item -> match(item, url, titles) >= 0)
+                    .max(Comparator.comparingInt(item -> match(item, url, titles)))
+                    .orElse(MissingNode.getInstance());
+        }
+        return article;
+    }
+
+    /** Scores the evidence that an item describes this page; negative if it describes another. */
+    private int match(JsonNode item, String url, String titles) {
+        List<String> urls = Stream.concat(
+                        Stream.of(urls(item)), Stream.of(text(item.path("@id"))).filter(id -> id.contains("://")))
+                .map(this::comparable)
+                .filter(own -> !own.isEmpty())
+                .toList();
+        String headline = text(item.path("headline"));
+        boolean titled = !headline.isEmpty() && titles.contains(headline);
+        if (!url.isEmpty() && !urls.isEmpty() && !titled && urls.stream().noneMatch(own -> isSamePage(own, url))) {
+            return -1;
+        }
+        boolean review = item.path("@type").toString().matches("(?!.*Article).*Review.*");
+        return (review ? 0 : 8)
+                + (urls.contains(url) ? 4 : 0)
+                + (titled ? 2 : 0)
+                + (item.has("mainEntityOfPage") ? 1 : 0);
+    }
+
+    /** Allows for the other addresses of one page: another host, a query, or the site's home page as a placeholder. */
+    private static boolean isSamePage(String one, String other) {
+        String path = one.replaceAll("^[^/]*|/?(\\?.*|/amp)$", "");
+        return other.contains(path);
+    }
+
+    private static String[] urls(JsonNode item) {
+        JsonNode page = item.path("mainEntityOfPage");
+        return new String[] {text(item.path("url")), text(page), text(page.path("@id")), text(page.path("url"))};
+    }
+
+    private String comparable(String url) {
+        return URL_VARIATION.matcher(resolve(url, "")).replaceAll("");
+    }
+
+    /** Resolves a relative URL against the base element and the first absolute URL of the page, if there is one. */
+    private String resolve(String url, String declared) {
+        if (url.isEmpty() || url.contains("://")) {
+            return url;
+        }
+        String page = Stream.of(address, tag("<canonical>"), tag("og:url"), declared)
+                .filter(other -> other.startsWith("http"))
                 .findFirst()
-                .orElse(articles.isEmpty() ? MissingNode.getInstance() : articles.get(0));
+                .orElse("");
+        return first(absolute(first(absolute(page, tag("<base>")), page), url), url);
+    }
+
+    private static String absolute(String base, String url) {
+        Element link = new Element("a").attr("href", url);
+        link.setBaseUri(base);
+        return link.absUrl("href");
     }
 
     private String authors(JsonNode value) {

@@ -60,7 +60,7 @@ public final class HtmlText {
     /** Reads a page, and tells {@code notices} about text that is in the page's data but not displayed. */
     public static WebPage page(String id, String html, Consumer<String> notices) {
         Document page = parse(html);
-        DeclaredMetadata declared = new DeclaredMetadata();
+        DeclaredMetadata declared = new DeclaredMetadata(id);
         page.filter((node, depth) -> {
             if (node instanceof Element element) {
                 declared.visit(element);
@@ -115,7 +115,8 @@ public final class HtmlText {
         return hasTag(value) ? ofFragment(value) : value;
     }
 
-    private static String ofFragment(String value) {
+    /** Returns the text of a value that is known to be HTML. */
+    static String ofFragment(String value) {
         String html = BLOCKS.matcher(value).find() ? value : "<div style=\"white-space:pre-line\">" + value + "</div>";
         return read(parse(html), new Visibility(html), true).text.text();
     }
