@@ -10,9 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.CDataNode;
 import org.jsoup.nodes.Element;
@@ -76,8 +76,17 @@ public final class XmlText {
 
     /** Returns the articles of one or more concatenated documents; throws if they are of a kind that holds none. */
     public static List<Article> of(String xml) {
+        return of(xml, notice -> {});
+    }
+
+    /** Returns the articles, and tells {@code notices} if the file is cut off. */
+    public static List<Article> of(String xml, Consumer<String> notices) {
         List<Article> articles = new ArrayList<>();
         List<Element> roots = Jsoup.parse(xml, "", Parser.xmlParser()).children();
+        if (!roots.isEmpty() && isUnclosed(roots.get(roots.size() - 1), xml)) {
+            notices.accept("the file is cut off at line " + xml.lines().count() + " (expected </"
+                    + roots.get(roots.size() - 1).tagName() + ">), so its last article may be incomplete");
+        }
         for (Element root : roots) {
             // MySQL and Solr name their columns in an attribute.
             for (Element field : root.select(
@@ -90,14 +99,25 @@ public final class XmlText {
             }
             List<Element> items = FEEDS.contains(name(root))
                     ? root.select("> channel > item, > item, > entry, > *|entry")
-                    : List.of();
+                    : name(root).equals("entry") && root.attr("xmlns").endsWith("/Atom") ? List.of(root) : List.of();
             if (items.isEmpty()) {
                 addArticles(root, roots.size() == 1, articles);
             } else {
-                items.forEach(item -> articles.add(article(item, feedContent(item), Set.of())));
+                items.forEach(item -> articles.add(article(item, FeedText.content(item), Set.of())));
             }
         }
         return articles.isEmpty() ? List.of(new Article("", "")) : articles;
+    }
+
+    /** The parser closes open elements silently, so the tags are counted. */
+    private static boolean isUnclosed(Element root, String xml) {
+        Pattern tags = Pattern.compile("<(/?)" + Pattern.quote(root.tagName()) + "(?:\\s[^<>]*+)?(?<!/)>");
+        return root.hasText()
+                && tags.matcher(xml)
+                                .results()
+                                .mapToInt(tag -> tag.group(1).isEmpty() ? 1 : -1)
+                                .sum()
+                        > 0;
     }
 
     private static void addArticles(Element root, boolean only, List<Article> articles) {
@@ -148,18 +168,6 @@ public final class XmlText {
                 id.isEmpty() ? fields.getOrDefault("guid", fields.getOrDefault("id", "")) : id,
                 lines.text.text(),
                 fields);
-    }
-
-    /** Returns the title and the fullest form of an RSS item or Atom entry. */
-    private static List<Element> feedContent(Element item) {
-        List<Element> own = item.children().stream()
-                .filter(child -> child.hasText() && !child.normalName().matches("(media|itunes):.*"))
-                .toList();
-        Stream<Element> body = Stream.of("encoded", "full-text", "content", "body", "text", "description", "summary")
-                .flatMap(part -> own.stream().filter(child -> name(child).equals(part)))
-                .limit(1);
-        return Stream.concat(own.stream().filter(child -> name(child).equals("title")), body)
-                .toList();
     }
 
     /**
@@ -242,8 +250,8 @@ public final class XmlText {
         /** Adds text. Lines that are not hard-wrapped become paragraphs. */
         private void add(TextNode words) {
             String all = LINE_END.matcher(words.getWholeText()).replaceAll("\n");
-            String extracted = HtmlText.ofValue(all);
-            if (!extracted.equals(all)) {
+            String extracted = words instanceof FeedText.Decoded ? all : HtmlText.ofValue(all);
+            if (!extracted.equals(all) || (words instanceof FeedText.Decoded decoded && decoded.lines)) {
                 addLines(extracted);
                 return;
             }

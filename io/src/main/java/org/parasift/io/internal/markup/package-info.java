@@ -1,7 +1,8 @@
 /**
  * Extracts text from markup. Internal: may change in any release.
  *
- * <p>Start with {@code HtmlText}, then {@code XmlText} and {@code MimeMessage}. {@code MarkupSource} detects the charset.
+ * <p>Start with {@code HtmlText}, which uses {@code Visibility}, {@code TextLines} and {@code PageData}. Then read
+ * {@code XmlText} with {@code FeedText}, and {@code MimeMessage} with {@code MimePart}. {@code MarkupSource} detects the charset.
  */
 @NullMarked
 package org.parasift.io.internal.markup;

@@ -54,7 +54,8 @@ final class FileArticles extends DocumentReader {
     }
 
     private void readXml(byte[] bytes) {
-        List<XmlText.Article> articles = XmlText.of(markup(bytes, options.encoding()));
+        List<XmlText.Article> articles =
+                XmlText.of(markup(bytes, options.encoding()), notice -> notices.add(notice, InputFiles.shown(name)));
         // Give all articles the same columns, so that they fit one table.
         List<String> shared = articles.stream()
                 .flatMap(article -> article.fields().keySet().stream())

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,12 +36,54 @@ class XmlTextTest {
                 "<doc><text>They met.␊Subscribe now</text></doc> => They met.|Subscribe now",
                 "<doc><p>They met.␊Then they left.</p></doc> => They met. Then they left.",
                 "<doc><text>They met&#13;␊on Monday.</text></doc> => They met on Monday.",
+                "<doc><p><del>14</del><add>19</add> of 47<xref>1</xref>, 12<note>12 more</note></p></doc> => 19 of 47[1], 12 12 more",
                 "<a><![CDATA[Talks <go> on.]]></a> => Talks <go> on.",
             })
     void anArticleGivesItsParagraphs(String xml, String text) {
         assertThat(XmlText.of("<?xml version='1.0'?>\n" + xml.replace('␊', '\n')))
                 .extracting(XmlText.Article::id, XmlText.Article::text)
                 .containsExactly(tuple("", text.replace('|', '\n') + "\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            value = {
+                "<entry><content type='text'>To &lt;name&gt; &lt;/b&gt; &amp;amp;</content></entry> => To <name> </b> &amp;",
+                "<entry><summary>To &lt;name&gt; &lt;/b&gt; &amp;amp;</summary></entry> => To <name> </b> &amp;",
+                "<entry><summary>&lt;b&gt;One&lt;/b&gt; two</summary></entry> => One two",
+                "<entry><title type='html'>A &amp;amp; B</title><summary type='html'>&lt;img src=a&gt;One</summary></entry>"
+                        + " => A & B||One",
+                "<entry><content type='html'>&lt;p&gt;Type &amp;lt;/p&amp;gt;&lt;p&gt;Two</content></entry> => Type </p>||Two",
+                "<entry><content type='xhtml'><div>One<div>Two</div><script>no()</script><style/>Three</div></content></entry>"
+                        + " => One||Two||Three",
+                "<entry><content type='xhtml'><x:div><x:p>A <![CDATA[<b>]]></x:p><x:p>47<x:sup>1</x:sup></x:p></x:div>"
+                        + "</content></entry> => A <b>||47¹",
+                "<entry><content type='image/png'>iVBORw0KGgo=</content><summary>One</summary></entry> => One",
+                "<item><description><![CDATA[It&#8217;s on␊ today]]></description></item> => It’s on today",
+                "<item><description><![CDATA[<img src=a>Ask <name withheld> at <a@b.test> if x<y<o:p>]]></description></item>"
+                        + " => Ask <name withheld> at <a@b.test> if x<y",
+                "<item><description><p>One</p><script>no()</script></description></item> => One",
+                "<item><description>One</description><c:encoded>&lt;img src=a/&gt;</c:encoded></item> => One",
+                "<item><description>They met today.</description><c:encoded>&lt;p&gt;© AP</c:encoded></item> => They met today.",
+                "<item><description>They met […]</description><c:encoded>They met.</c:encoded></item> => They met.",
+            })
+    void aFeedItemIsReadAsItsTypeDeclares(String item, String text) {
+        assertThat(XmlText.of("<feed>" + item.replace('␊', '\n') + "</feed>"))
+                .extracting(XmlText.Article::text)
+                .containsExactly(text.replace('|', '\n') + "\n");
+    }
+
+    @Test
+    void aFileCutOffAnywhereInItsTextIsReported() {
+        String xml = "<docs n='2'>\n<doc>One</doc><docs/><doc><![CDATA[Two]]></doc></docs>";
+        for (String before : List.of("", xml)) {
+            for (int end = xml.indexOf("ne"); end <= xml.length(); end++) {
+                List<String> notices = new ArrayList<>();
+                XmlText.of(before + xml.substring(0, end), notices::add);
+                assertThat(notices).hasSize(end < xml.length() ? 1 : 0).allMatch(notice -> notice.contains("</docs>"));
+            }
+        }
     }
 
     @Test
