@@ -22,6 +22,7 @@
     <module>core</module>
     <module>features</module>
     <module>classify</module>
+    <module>vectors</module>
     <module>io</module>
     <module>train</module>
     <module>cli</module>
@@ -84,6 +85,11 @@
       <dependency>
         <groupId>org.parasift</groupId>
         <artifactId>parasift-classify</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.parasift</groupId>
+        <artifactId>parasift-vectors</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -35,6 +35,11 @@
       </dependency>
       <dependency>
         <groupId>org.parasift</groupId>
+        <artifactId>parasift-vectors</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.parasift</groupId>
         <artifactId>parasift-io</artifactId>
         <version>${project.version}</version>
       </dependency>

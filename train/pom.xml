@@ -20,6 +20,11 @@
       <artifactId>parasift-io</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.parasift</groupId>
+      <artifactId>parasift-vectors</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.tribuo</groupId>
       <artifactId>tribuo-classification-core</artifactId>
     </dependency>

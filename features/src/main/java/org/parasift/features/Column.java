@@ -7,16 +7,19 @@ import org.parasift.features.hash.FeatureKeys;
  * A dense feature: a named number that every paragraph has.
  *
  * <p>Tree models read the number. Linear models read one indicator for each limit that the number is below, such as {@code
- * shape:chars<40}. A column without limits is itself an indicator, present when it is not zero.
+ * shape:chars<40}. A column without limits is itself an indicator, present when it is not zero. The dimensions of a
+ * pretrained vector are the exception: linear models read their values.
  */
 public final class Column {
     private final String name;
     private final float[] limits;
     private final String[] flagNames;
     private final long[] flagKeys;
+    private final boolean continuous;
 
-    private Column(String name, float[] limits) {
+    private Column(String name, float[] limits, boolean continuous) {
         this.name = name;
+        this.continuous = continuous;
         this.limits = limits;
         this.flagNames = new String[Math.max(1, limits.length)];
         this.flagKeys = new long[flagNames.length];
@@ -31,7 +34,12 @@ public final class Column {
 
     /** A column without limits: for 0 and 1, or for numbers that are mostly 0 and would be below any limit. */
     static Column flag(String name) {
-        return new Column(name, new float[0]);
+        return new Column(name, new float[0], false);
+    }
+
+    /** Creates a column whose value linear models read unchanged. */
+    static Column value(String name) {
+        return new Column(name, new float[0], true);
     }
 
     /** A number with its limits, ascending. */
@@ -43,7 +51,7 @@ public final class Column {
         for (int i = 0; i < limits.length; i++) {
             floats[i] = (float) limits[i];
         }
-        return new Column(name, floats);
+        return new Column(name, floats, false);
     }
 
     /** {@return the name, such as {@code shape:chars}} */
@@ -55,7 +63,7 @@ public final class Column {
     void flags(float value, FeatureVector into) {
         if (limits.length == 0) {
             if (value != 0) {
-                into.add(flagKeys[0], 1);
+                into.add(flagKeys[0], continuous ? value : 1);
             }
             return;
         }

@@ -22,6 +22,7 @@ import java.util.Set;
  * cohesion                      Cohesion      word overlap with the rest of the article
  * meaning                       Meaning       word-vector similarity to the rest of the article
  * passages                      Passages      the same for groups of paragraphs
+ * vectors table=NAME            Vectors       pretrained vector of the text
  * site-memory                   SiteMemory    lines repeated on other pages
  * text-scores names=A,B         TextScores    scores of linear n-gram models
  * terms KEY=NAME                Terms         selected n-grams, for trees
@@ -329,6 +330,72 @@ public sealed interface FeatureFamily {
         @Override
         public void fill(Page page, int paragraph, float[] into, int at) {
             PassageColumns.fill(page.passageCohesion(), paragraph, into, at);
+        }
+    }
+
+    /**
+     * The pretrained vector of the paragraph. Texts with similar meanings have similar vectors even if they share no words,
+     * which helps most when there are few labels.
+     *
+     * @param table the pretrained vectors
+     * @param scale the length of the paragraph's vector, which sets its weight relative to other features
+     * @param signed false to split each dimension into a positive and a negative part, for trainers such as naive Bayes
+     *     that require non-negative values
+     */
+    record Vectors(VectorTable table, double scale, boolean signed) implements Columns {
+        /**
+         * Validates the scale.
+         *
+         * @param table the pretrained vectors
+         * @param scale a number above 0 and at most 1000
+         * @param signed false for non-negative values
+         */
+        public Vectors {
+            if (!(scale > 0 && scale <= 1000)) {
+                throw new IllegalArgumentException("vector scale " + scale + " (expected above 0 and at most 1000)");
+            }
+        }
+
+        /**
+         * Creates the family with signed vectors of length 1.
+         *
+         * @param table the pretrained vectors
+         */
+        public Vectors(VectorTable table) {
+            this(table, 1, true);
+        }
+
+        /**
+         * {@return a copy with another scale}
+         *
+         * @param length the length of the paragraph's vector
+         */
+        public Vectors withScale(double length) {
+            return new Vectors(table, length, signed);
+        }
+
+        /** {@return a copy whose values are never negative} */
+        public Vectors nonNegative() {
+            return new Vectors(table, scale, false);
+        }
+
+        @Override
+        public String line() {
+            return "vectors table=" + table.name() + (scale == 1 ? "" : " scale=" + scale)
+                    + (signed ? "" : " signed=no");
+        }
+
+        @Override
+        public List<Column> columns() {
+            return VectorColumns.columns(table.dimensions(), signed);
+        }
+
+        @Override
+        public void fill(Page page, int paragraph, float[] into, int at) {
+            VectorColumns.fill(table, scale, page.text(), paragraph, into, at);
+            if (!signed) {
+                VectorColumns.splitBySign(table.dimensions(), into, at);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.parasift.features.FeatureFamily.Neighbours;
 import org.parasift.features.FeatureFamily.Position;
@@ -89,8 +90,30 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @throws IllegalArgumentException if the text is malformed; the message names the line and what was expected
      */
     public static FeatureRecipe parse(String text) {
-        RecipeParser.Parts parts = RecipeParser.parse(text);
+        return parse(text, List.of());
+    }
+
+    /**
+     * Parses a recipe that may name a custom vector table.
+     *
+     * @param text the recipe
+     * @param tables the tables that it may name, in addition to the built-in one
+     * @return the parsed recipe
+     * @throws IllegalArgumentException if the text is malformed or names another table
+     */
+    public static FeatureRecipe parse(String text, List<VectorTable> tables) {
+        RecipeParser.Parts parts = RecipeParser.parse(text, tables);
         return new FeatureRecipe(parts.tailorings(), parts.families(), parts.weighting());
+    }
+
+    /** {@return the table of the {@link FeatureFamily.Vectors} family, if the recipe has one} */
+    public Optional<VectorTable> vectorTable() {
+        for (FeatureFamily family : families) {
+            if (family instanceof FeatureFamily.Vectors vectors) {
+                return Optional.of(vectors.table());
+            }
+        }
+        return Optional.empty();
     }
 
     /**

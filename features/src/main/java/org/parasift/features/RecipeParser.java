@@ -24,6 +24,7 @@ import org.parasift.features.FeatureFamily.Shape;
 import org.parasift.features.FeatureFamily.SiteMemory;
 import org.parasift.features.FeatureFamily.Terms;
 import org.parasift.features.FeatureFamily.TextScores;
+import org.parasift.features.FeatureFamily.Vectors;
 import org.parasift.features.FeatureFamily.WordGrams;
 import org.parasift.token.Tailoring;
 
@@ -51,18 +52,23 @@ final class RecipeParser {
     private static final Pattern TEXT_SCORES =
             Pattern.compile("text-scores names=([^ ]+)(?: article=([^ ]+))?(?: around=([^ ]+))?");
 
+    private static final Pattern VECTORS =
+            Pattern.compile("vectors(?: table=([^ ]+))?(?: scale=([0-9]+(?:\\.[0-9]+)?(?:E-?[0-9]+)?))?( signed=no)?");
+
+    private final List<VectorTable> tables;
     private final List<String> lines;
     /** The number of the line at hand, from 1. */
     private int line;
 
-    private RecipeParser(String text) {
+    private RecipeParser(String text, List<VectorTable> tables) {
+        this.tables = tables;
         lines = text.strip().lines().toList();
     }
 
     record Parts(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {}
 
-    static Parts parse(String text) {
-        return new RecipeParser(text).parse();
+    static Parts parse(String text, List<VectorTable> tables) {
+        return new RecipeParser(text, tables).parse();
     }
 
     private Parts parse() {
@@ -146,14 +152,35 @@ final class RecipeParser {
             if (text.startsWith("text-scores ")) {
                 return textScores(text);
             }
+            if (text.startsWith("vectors")) {
+                return vectors(text);
+            }
             if (text.startsWith("terms ")) {
                 return terms(text);
             }
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("recipe line " + line + ": " + e.getMessage(), e);
         }
-        throw wrong(
-                "words orders=…, chars orders=…, text-scores names=…, " + String.join(", ", known) + " or weighting …");
+        throw wrong("words orders=…, chars orders=…, text-scores names=…, vectors, " + String.join(", ", known)
+                + " or weighting …");
+    }
+
+    private Vectors vectors(String text) {
+        Matcher matcher = VECTORS.matcher(text);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' (expected vectors table=NAME scale=NUMBER signed=no; each parameter is optional)");
+        }
+        String name = matcher.group(1);
+        VectorTable table = name == null || name.equals(VectorTable.BUILT_IN)
+                ? VectorTable.builtIn()
+                : tables.stream()
+                        .filter(known -> known.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
+                                + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
+        String scale = matcher.group(2);
+        return new Vectors(table, scale == null ? 1 : Double.parseDouble(scale), matcher.group(3) == null);
     }
 
     private static Terms terms(String text) {

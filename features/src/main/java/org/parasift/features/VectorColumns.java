@@ -1,0 +1,47 @@
+package org.parasift.features;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.features.text.ArticleText;
+
+/** Computes the vector of a paragraph: the sum of the pretrained vectors of its words, scaled to a fixed length. */
+final class VectorColumns {
+    private VectorColumns() {}
+
+    static List<Column> columns(int dimensions, boolean signed) {
+        return (signed ? List.of("") : List.of("+", "-"))
+                .stream()
+                        .flatMap(sign ->
+                                IntStream.range(0, dimensions).mapToObj(d -> Column.value("vector:" + d + sign)))
+                        .toList();
+    }
+
+    static void fill(VectorTable table, double scale, ArticleText text, int paragraph, float[] into, int at) {
+        int end = at + table.dimensions();
+        Arrays.fill(into, at, end, 0);
+        table.subwords()
+                .split(
+                        text.chars(),
+                        text.tokens(),
+                        text.firstToken(paragraph),
+                        text.endToken(paragraph),
+                        (row, wordStart, wordEnd) -> table.add(row, 1, into, at));
+        double squares = 0;
+        for (int i = at; i < end; i++) {
+            squares += (double) into[i] * into[i];
+        }
+        double factor = squares == 0 ? 0 : scale / Math.sqrt(squares);
+        for (int i = at; i < end; i++) {
+            into[i] = (float) (into[i] * factor);
+        }
+    }
+
+    /** Replaces a vector with its positive parts, followed by its negative parts. */
+    static void splitBySign(int dimensions, float[] values, int at) {
+        for (int i = at; i < at + dimensions; i++) {
+            values[i + dimensions] = Math.max(0, -values[i]);
+            values[i] = Math.max(0, values[i]);
+        }
+    }
+}

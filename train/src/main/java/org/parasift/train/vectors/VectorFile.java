@@ -1,0 +1,200 @@
+package org.parasift.train.vectors;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.StringTokenizer;
+import java.util.function.Consumer;
+import org.parasift.features.VectorTable;
+import org.parasift.token.Tokenizer;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.Decompression;
+
+/**
+ * Reads word vectors in the text format of word2vec, fastText ({@code .vec}) and GloVe: an optional header with the number
+ * of words and the dimension, then one word and its numbers per line. The file may be compressed.
+ *
+ * <p>These tools list frequent words first. Of words that differ only in case, the first is therefore used, and reading
+ * stops after {@value #MAX_WORDS} words or {@value #MAX_VALUES} numbers.
+ */
+public final class VectorFile {
+    /** The maximum number of words that are read. */
+    public static final int MAX_WORDS = 200_000;
+
+    /** The maximum number of values that are read: {@link #MAX_WORDS} words of 300 dimensions. */
+    public static final int MAX_VALUES = 60_000_000;
+
+    private static final int MAX_LINE_BYTES = 1 << 18;
+
+    /** A smaller file is probably a selection of words, for which order and mean say nothing about frequency. */
+    private static final int MIN_RANKED_WORDS = 5_000;
+
+    /** The word of this rank has half the weight of a rare word. */
+    private static final float HALF_WEIGHT_RANK = 100;
+
+    private static final String FORMAT = "a word2vec or fastText text file";
+
+    private final String name;
+    private final List<String> words = new ArrayList<>();
+    private final List<float[]> vectors = new ArrayList<>();
+    private final Set<Long> keys = new HashSet<>();
+    private final byte[] buffer = new byte[MAX_LINE_BYTES];
+    private long line;
+    private int dimensions;
+
+    private VectorFile(String name) {
+        this.name = name;
+    }
+
+    /**
+     * Reads a file. The vectors are scaled to equal length, and those of a large file are also centred and weighted by rank.
+     *
+     * @param file the file
+     * @param warnings receives a message if part of the file is skipped
+     * @return the table
+     * @throws InputException if the file is malformed
+     * @throws IOException if it cannot be read
+     */
+    public static VectorTable read(Path file, Consumer<String> warnings) throws IOException {
+        try (InputStream raw = Files.newInputStream(file);
+                InputStream in =
+                        new BufferedInputStream(Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO))) {
+            return new VectorFile(file.toString()).read(in, warnings);
+        }
+    }
+
+    private VectorTable read(InputStream in, Consumer<String> warnings) throws IOException {
+        long announced = -1;
+        long rows = 0;
+        for (int length = readLine(in); length >= 0; length = readLine(in)) {
+            List<String> fields = fields(length);
+            if (fields.isEmpty()) {
+                continue;
+            }
+            if (dimensions == 0
+                    && fields.size() == 2
+                    && String.join(" ", fields).matches("\\d{1,18} \\d{1,9}")) {
+                announced = Long.parseLong(fields.get(0));
+                setDimensions(Integer.parseInt(fields.get(1)));
+            } else if (words.size() == MAX_WORDS || (words.size() + 1L) * dimensions > MAX_VALUES) {
+                warnings.accept(name + ":" + line + ": using only the first " + words.size() + " distinct words");
+                return table();
+            } else {
+                add(fields);
+                rows++;
+            }
+        }
+        if (words.isEmpty()) {
+            throw new InputException(name, 0, "no word vectors", FORMAT);
+        }
+        if (rows < announced) {
+            warnings.accept(name + ": the header announces " + announced + " words, but the file has only " + rows);
+        }
+        return table();
+    }
+
+    /** Reads a line into the buffer and returns its length, or -1 at the end of the file. */
+    private int readLine(InputStream in) throws IOException {
+        line++;
+        int length = 0;
+        for (int next = in.read(); next != '\n'; next = in.read()) {
+            if (next < 0) {
+                return length == 0 ? -1 : length;
+            }
+            if (next == 0) {
+                throw new InputException(name, line, "binary data", FORMAT + ", such as .vec rather than .bin");
+            }
+            if (length == buffer.length) {
+                throw new InputException(name, line, "a line of over " + MAX_LINE_BYTES + " bytes", FORMAT);
+            }
+            buffer[length++] = (byte) next;
+        }
+        return length;
+    }
+
+    private List<String> fields(int length) {
+        String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
+        StringTokenizer parts = new StringTokenizer(line == 1 ? text.replace("\uFEFF", "") : text, " \t\r");
+        List<String> fields = new ArrayList<>();
+        while (parts.hasMoreTokens()) {
+            fields.add(parts.nextToken());
+        }
+        return fields;
+    }
+
+    private void setDimensions(int count) {
+        if (count < 1 || count > VectorTable.MAX_DIMENSIONS) {
+            throw new InputException(
+                    name, line, count + " dimensions", "1 to " + VectorTable.MAX_DIMENSIONS + ", in " + FORMAT);
+        }
+        dimensions = count;
+    }
+
+    private void add(List<String> fields) {
+        if (dimensions == 0) {
+            setDimensions(fields.size() - 1);
+        }
+        // GloVe has a few words that contain spaces.
+        int first = fields.size() - dimensions;
+        if (first < 1 || (first > 1 && Float.isFinite(number(fields.get(first - 1))))) {
+            String found = fields.size() - 1 + " numbers after " + InputException.quote(fields.get(0));
+            throw new InputException(name, line, found, Integer.toString(dimensions));
+        }
+        float[] vector = new float[dimensions];
+        for (int d = 0; d < dimensions; d++) {
+            vector[d] = number(fields.get(first + d));
+            if (!Float.isFinite(vector[d])) {
+                String found = "value " + InputException.quote(fields.get(first + d));
+                throw new InputException(name, line, found, "a finite number, in " + FORMAT);
+            }
+        }
+        String word = String.join(" ", fields.subList(0, first));
+        if (keys.add(Tokenizer.hash(word))) {
+            words.add(word);
+            vectors.add(vector);
+        }
+    }
+
+    private static float number(String field) {
+        try {
+            return Float.parseFloat(field);
+        } catch (NumberFormatException e) {
+            return Float.NaN;
+        }
+    }
+
+    private VectorTable table() {
+        boolean ranked = words.size() >= MIN_RANKED_WORDS;
+        double[] mean = new double[dimensions];
+        for (float[] vector : vectors) {
+            rescale(vector, 1);
+            Arrays.setAll(mean, d -> mean[d] + vector[d] / (double) vectors.size());
+        }
+        for (int rank = 1; ranked && rank <= vectors.size(); rank++) {
+            float[] vector = vectors.get(rank - 1);
+            for (int d = 0; d < dimensions; d++) {
+                vector[d] -= (float) mean[d];
+            }
+            rescale(vector, rank / (rank + HALF_WEIGHT_RANK));
+        }
+        return VectorTable.of(words, vectors);
+    }
+
+    private static void rescale(float[] vector, double length) {
+        double squares = 0;
+        for (float value : vector) {
+            squares += (double) value * value;
+        }
+        for (int d = 0; d < vector.length && squares > 0; d++) {
+            vector[d] = (float) (vector[d] * length / Math.sqrt(squares));
+        }
+    }
+}

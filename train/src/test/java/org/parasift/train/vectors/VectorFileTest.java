@@ -1,0 +1,85 @@
+package org.parasift.train.vectors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.features.Subwords;
+import org.parasift.features.VectorTable;
+import org.parasift.train.corpus.InputException;
+
+class VectorFileTest {
+    @TempDir
+    Path folder;
+
+    private final List<String> warnings = new ArrayList<>();
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "2 2\nwar 2 0 \npeace 0 -1e-1 \n",
+                "war 2 0\npeace 0 -1",
+                "\uFEFF3 2\r\nWar\t2\t0\r\n\r\nwar 0 1\r\npeace 0 -1\r\n"
+            })
+    void readsWord2vecFastTextAndGlove(String text) throws IOException {
+        VectorTable table = read(text);
+        assertThat(table.size()).isEqualTo(2);
+        assertThat(table.key(0)).isEqualTo(Subwords.key("▁war"));
+        float[] sum = new float[2];
+        table.add(0, 1, sum, 0);
+        table.add(1, 1, sum, 0);
+        assertThat(sum).containsExactly(new float[] {1, -1}, within(1e-6f));
+        assertThat(warnings).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '"',
+            value = {
+                "2 2|war 1 0|peace 1 => :3: 1 numbers after 'peace' (expected 2)",
+                "war 1 0|peace 1 2 3 => :2: 3 numbers after 'peace' (expected 2)",
+                "war 1 NaN => :1: value 'NaN' (expected a finite number",
+                "war 0,5 1 => :1: value '0,5'",
+                "5 100000 => :1: 100000 dimensions",
+                "label,text => :1: 0 dimensions",
+                "5 2 => : no word vectors",
+                "1 2|war @@ => :2: binary data",
+            })
+    void reportsTheLineAndTheProblem(String text, String message) {
+        assertThatExceptionOfType(InputException.class)
+                .isThrownBy(() -> read(text.replace('|', '\n').replace('@', '\0')))
+                .withMessageContaining("words.vec" + message);
+    }
+
+    @Test
+    void warnsIfTheFileIsTruncated() throws IOException {
+        read("9 1\nwar 1\n");
+        assertThat(warnings).singleElement().asString().endsWith("announces 9 words, but the file has only 1");
+    }
+
+    @Test
+    void warnsAndStopsAtTheWordLimit() throws IOException {
+        VectorTable table = read(IntStream.rangeClosed(0, VectorFile.MAX_WORDS)
+                .mapToObj(i -> "w" + i + " 1 " + i % 3 + "\n")
+                .collect(Collectors.joining()));
+        assertThat(table.size()).isEqualTo(VectorFile.MAX_WORDS);
+        assertThat(warnings).singleElement().asString().endsWith(":200001: using only the first 200000 distinct words");
+    }
+
+    private VectorTable read(String text) throws IOException {
+        return VectorFile.read(Files.writeString(folder.resolve("words.vec"), text), warnings::add);
+    }
+}
