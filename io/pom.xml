@@ -45,9 +45,15 @@
       <version>0.8.15</version>
     </dependency>
     <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
-      <version>0.20.2</version>
+      <groupId>com.fasterxml</groupId>
+      <artifactId>aalto-xml</artifactId>
+      <version>1.4.0</version>
+    </dependency>
+    <!-- Unlike the JDK, it reads a ZIP file from a channel, so the temporary copy needs no name. -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-compress</artifactId>
+      <version>1.28.0</version>
     </dependency>
     <!-- Without parquet-hadoop, which requires Hadoop and native codecs. -->
     <dependency>

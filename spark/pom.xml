@@ -125,7 +125,6 @@
                   <include>io.airlift:aircompressor</include>
                   <include>org.tukaani:xz</include>
                   <include>org.apache.james:apache-mime4j-core</include>
-                  <include>org.dhatim:fastexcel-reader</include>
                   <include>com.fasterxml:aalto-xml</include>
                   <include>org.codehaus.woodstox:stax2-api</include>
                 </includes>

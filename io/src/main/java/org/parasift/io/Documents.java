@@ -205,7 +205,12 @@ public final class Documents implements Iterator<Document>, Closeable {
     private DocumentReader openFile() throws IOException {
         InputStream raw = files.open(name);
         try {
-            return DocumentReaders.open(share.counted(raw, name), name, options, blank, share.mayBlock(name));
+            return DocumentReaders.open(
+                    share.counted(raw, name),
+                    new FolderFiles.Source(name, folder),
+                    options,
+                    blank,
+                    share.mayBlock(name));
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;

@@ -120,7 +120,7 @@ public sealed interface Document {
 
         private Map<String, String> members() {
             Map<String, String> members = new LinkedHashMap<>();
-            origin.json().ifPresent(line -> line.tree().properties().stream()
+            origin.json().ifPresent(line -> line.metadata().properties().stream()
                     .filter(member ->
                             member.getValue().isTextual() || member.getValue().isNumber())
                     .forEach(member ->
@@ -136,7 +136,7 @@ public sealed interface Document {
         /** {@return the <code>site</code> field as written, by which labelled data is split, or else the site} */
         public String labelledSite() {
             return origin.json()
-                    .map(line -> line.tree().path("site").asText())
+                    .map(line -> line.metadata().path("site").asText())
                     .filter(site -> !site.isBlank())
                     .orElseGet(this::site);
         }

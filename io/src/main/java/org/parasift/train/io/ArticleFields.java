@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * if the first record has a number in it. Not thread-safe.
  */
 final class ArticleFields {
+    private static final Pattern GENERIC = Pattern.compile("position|pos|order|seq|sequence|index|idx|line.*");
 
     private final RecordOptions options;
     private final Notices notices;
@@ -33,8 +35,17 @@ final class ArticleFields {
         return names.containsKey(Field.ARTICLE)
                 && !fields.isNamed(Field.ARTICLE)
                 && !fields.isNamed(Field.PARAGRAPH)
-                && FieldNames.plain(names.getOrDefault(Field.PARAGRAPH, ""))
-                        .matches("position|pos|order|seq|sequence|index|idx|line.*");
+                && isGeneric(names.getOrDefault(Field.PARAGRAPH, ""));
+    }
+
+    private static boolean isGeneric(String name) {
+        return GENERIC.matcher(FieldNames.plain(name)).matches();
+    }
+
+    /** Returns whether the field names alone show that records are paragraphs. */
+    static boolean numbersParagraphs(Map<Field, String> names) {
+        String paragraph = names.get(Field.PARAGRAPH);
+        return paragraph != null && names.containsKey(Field.ARTICLE) && !isGeneric(paragraph);
     }
 
     /** Returns whether only the data can tell if rows are paragraphs. */

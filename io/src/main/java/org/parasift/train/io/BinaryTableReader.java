@@ -1,205 +1,225 @@
 package org.parasift.train.io;
 
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.io.internal.binary.ParquetRows;
-import org.parasift.io.internal.binary.RowSource;
-import org.parasift.io.internal.binary.XlsxRows;
+import org.parasift.io.internal.binary.RowSource.Row;
 
-/** Reads xlsx and Parquet as tables. Both need random access, so the stream is copied to a temporary file. */
+/** Reads the sheets of a workbook, or a Parquet file, as tables. Each sheet has its own header and layout. */
 final class BinaryTableReader extends DataReader {
-    private static final int HEADER_ROWS = 30;
+    private final TypedRows rows;
 
-    /** Pages and string tables of this size are accepted whatever the limits. */
-    private static final long SMALL = 16L << 20;
+    /** Rows that were read ahead to find a header or the end of a sheet. */
+    private final Deque<Row> ahead = new ArrayDeque<>();
 
-    /** The fast writer prints doubles identically on every JDK. */
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .build();
-
-    private final Path copy;
-    private final FileChannel channel;
-    private @Nullable RowSource source;
-    private final Map<Field, String> names = new EnumMap<>(Field.class);
-    private Map<Field, Integer> columns = Map.of();
-    private TableRow.@Nullable Header header;
-    private String sheet = "";
+    private Table table;
+    private boolean firstSheet = true;
     private long number;
-    private Optional<TableRow> lastRow = Optional.empty();
-    private final RowSampler sampler = new RowSampler(articles, this::read, () -> lastRow, () -> false);
 
-    BinaryTableReader(InputStream in, boolean parquet, RecordOptions options, int ratio) throws IOException {
-        super(new ByteWindow(EncodedInput.open(InputStream.nullInputStream(), Optional.empty())), options);
-        copy = Files.createTempFile("parasift", ".table");
-        channel = FileChannel.open(copy, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        try (in) {
-            long size = in.transferTo(Channels.newOutputStream(channel));
-            var limits = new RowSource.Limits(Math.max(SMALL, options.largest()), Math.max(SMALL, size * ratio));
-            source = parquet ? new ParquetRows(channel, limits) : new XlsxRows(copy, limits);
-            findHeader(nextRow());
-        } catch (MalformedDataException e) {
-            close();
-            throw e;
-        } catch (IOException | RuntimeException e) {
-            close();
-            throw damaged(e);
-        }
-    }
+    /** Whether the first record of labelled data is a paragraph; all later ones must agree. */
+    private @Nullable Boolean labelledParagraphs;
 
-    @Override
-    public @Nullable DataRecord next() throws IOException {
-        return sampler.next(names);
-    }
+    /** The reason why the first sheet without a text column has none. */
+    private @Nullable MalformedDataException problem;
 
-    @Override
-    public Optional<TableRow> row() {
-        return sampler.row();
-    }
-
-    @Override
-    public Optional<TableRow.Header> header() {
-        return Optional.ofNullable(header);
-    }
-
-    /** Advances past the next header that names a text column, reporting the rows before it. */
-    private void findHeader(RowSource.@Nullable Row first) throws IOException {
-        MalformedDataException problem = null;
-        for (RowSource.Row row = first; row != null; row = nextRow()) {
-            List<String> cells = cells(row);
-            try {
-                // After the first row, only an exact column name is evidence of a header.
-                if (problem == null
-                        || (row.number() <= HEADER_ROWS && options.fields().known(cells) > 0)) {
-                    columns = options.fields().findNeeded(cells);
-                    columns.forEach((field, column) -> names.put(field, cells.get(column)));
-                    options.fields()
-                            .notice(Field.TEXT, names.getOrDefault(Field.TEXT, "text"))
-                            .ifPresent(notice -> notices.add(notice, options.name()));
-                    header = new TableRow.Header(cells, columns.getOrDefault(Field.TEXT, 0), ',', "\n", "");
-                    sheet = row.sheet();
-                    return;
-                }
-            } catch (MalformedDataException e) {
-                problem = problem == null ? e : problem;
-            }
-            if (row.sheet().isEmpty()) {
-                break;
-            }
-            notices.skip(
-                    "a row outside a table with a text column",
-                    "; see --text-column",
-                    options.name() + ":" + row.sheet() + ":" + row.number());
-        }
-        if (header == null) {
+    BinaryTableReader(TypedRows rows, RecordOptions options) throws IOException {
+        super(
+                new ByteWindow(EncodedInput.open(InputStream.nullInputStream(), Optional.empty())),
+                options,
+                rows.notices);
+        this.rows = rows;
+        Table first = rows.schema().isEmpty() ? nextSheet() : new Table("", "", rows.schema(), false);
+        if (first == null) {
             throw problem == null
                     ? new MalformedDataException(0, "an empty workbook", "a table with a header")
                     : problem;
         }
+        table = first;
     }
 
-    private @Nullable DataRecord read() throws IOException {
-        RowSource.Row row = nextRow();
-        while (row != null && !row.sheet().equals(sheet)) {
-            findHeader(row);
-            row = nextRow();
+    @Override
+    public @Nullable DataRecord next() throws IOException {
+        DataRecord record = table.sampler.next(table.columns.names());
+        while (record == null) {
+            Table next = nextSheet();
+            if (next == null) {
+                return null;
+            }
+            table = next;
+            record = table.sampler.next(table.columns.names());
         }
-        if (row == null || header == null) {
+        if (labelledParagraphs == null && options.fields().isWanted(Field.LABEL)) {
+            labelledParagraphs = table.layout.inArticles();
+        }
+        if (inArticles() && !table.layout.inArticles()) {
+            throw new MalformedDataException(
+                    0,
+                    "separate texts in sheet " + MalformedDataException.quote(table.sheet),
+                    "paragraph rows, as in the first sheet; --article-column \"\" reads all rows as separate texts");
+        }
+        if (!inArticles() && table.layout.inArticles()) {
+            notices.add("paragraph rows are read as separate texts, like the first sheet", table.place(record.line()));
+        }
+        return record;
+    }
+
+    @Override
+    public boolean inArticles() {
+        return labelledParagraphs == null ? table.layout.inArticles() : labelledParagraphs;
+    }
+
+    @Override
+    public String place(long line) {
+        return table.place(line);
+    }
+
+    @Override
+    public Optional<TableRow> row() {
+        return table.sampler.row();
+    }
+
+    @Override
+    public Optional<TableRow.Header> header() {
+        return Optional.of(table.header);
+    }
+
+    /** Advances past the header of the next sheet with a text column, and reports the rows of the sheets before it. */
+    private @Nullable Table nextSheet() throws IOException {
+        for (Row first = peek(); first != null; first = peek()) {
+            String sheet = first.sheet();
+            String suffix = firstSheet ? "" : ":" + sheet;
+            firstSheet = false;
+            List<Row> head = new ArrayList<>();
+            HeaderSearch search = new HeaderSearch(options.fields());
+            int best = 0;
+            for (Row row = take(sheet); row != null; row = head.size() < HeaderSearch.ROWS ? take(sheet) : null) {
+                if (!head.isEmpty() && row.number() > head.get(head.size() - 1).number() + 1) {
+                    search.offer(List.of());
+                }
+                best = search.offer(TypedRows.cells(row)) ? head.size() : best;
+                head.add(row);
+            }
+            try {
+                Table found = new Table(sheet, suffix, TypedRows.cells(head.get(best)), best > 0);
+                for (int i = head.size() - 1; i > best; i--) {
+                    ahead.push(head.get(i));
+                }
+                return found;
+            } catch (MalformedDataException e) {
+                problem = problem == null ? e : problem;
+                head.forEach(this::skip);
+                for (Row row = take(sheet); row != null; row = take(sheet)) {
+                    skip(row);
+                }
+            }
+        }
+        return null;
+    }
+
+    private void skip(Row row) {
+        notices.skip(
+                "a row outside a table with a text column",
+                "; see --text-column",
+                options.name() + ":" + row.sheet() + ":" + row.number());
+    }
+
+    /** Consumes the next row if it belongs to this sheet. */
+    private @Nullable Row take(String sheet) throws IOException {
+        Row row = peek();
+        return row != null && row.sheet().equals(sheet) ? ahead.remove() : null;
+    }
+
+    /** Returns the next row, skipping the blank rows of sheets. */
+    private @Nullable Row peek() throws IOException {
+        while (ahead.isEmpty()) {
+            Row row = rows.next();
+            if (row == null) {
+                break;
+            }
+            if (row.sheet().isEmpty()
+                    || !row.values().stream().allMatch(value -> value.asText("").isBlank())) {
+                ahead.add(row);
+            }
+        }
+        return ahead.peek();
+    }
+
+    /** A sheet below its header, or a whole Parquet file. */
+    private final class Table {
+        final String sheet;
+        final RecordOptions own;
+        final TableColumns columns;
+        final TableRow.Header header;
+        final ArticleFields layout;
+        final RowSampler sampler;
+        private Optional<TableRow> lastRow = Optional.empty();
+
+        /** {@code suffix} follows the file name in messages. */
+        Table(String sheet, String suffix, List<String> names, boolean belowTitle) {
+            this.sheet = sheet;
+            this.own = options.withName(options.name() + suffix);
+            this.columns = new TableColumns(names, belowTitle, own, notices);
+            this.header = new TableRow.Header(names, columns.text(), ',', "\n", "");
+            this.layout = new ArticleFields(own, notices);
+            this.sampler = new RowSampler(layout, this::read, () -> lastRow, () -> false);
+        }
+
+        String place(long line) {
+            return own.name() + ":" + line;
+        }
+
+        private @Nullable DataRecord read() throws IOException {
+            for (Row row = take(sheet); row != null; row = take(sheet)) {
+                List<String> cells = TypedRows.cells(row);
+                if (!cells.equals(header.names())) {
+                    return record(row, cells);
+                }
+                notices.add(TableColumns.REPEATED_HEADER, place(row.number()));
+            }
             return null;
         }
-        List<String> cells = cells(row);
-        List<String> literals = new ArrayList<>();
-        for (JsonNode value : row.values()) {
-            literals.add(JSON.writeValueAsString(value));
-        }
-        int width = header.names().size();
-        while (cells.size() < width) {
-            cells.add("");
-            literals.add("null");
-        }
-        if (cells.stream().skip(width).anyMatch(cell -> !cell.isBlank())) {
-            notices.add("cells to the right of the header are ignored", options.name() + ":" + row.number());
-        }
-        TableRow table = new TableRow(header, cells.subList(0, width), literals.subList(0, width), "");
-        boolean binary = header.text() < row.values().size()
-                && row.values().get(header.text()).isBinary();
-        String wrong = table.size() > options.largest()
-                ? RecordOptions.tooLarge(options.largest())
-                : binary ? "bytes that are not text (expected UTF-8)" : "";
-        Map<Field, String> values = new EnumMap<>(Field.class);
-        long line = row.number();
-        columns.forEach((field, column) -> values.put(
-                field,
-                field == Field.TEXT
-                        ? texts.of(cells.get(column), line)
-                        : cells.get(column).strip()));
-        lastRow = Optional.of(table);
-        return new DataRecord(line, ++number, values, wrong, Optional.empty(), "");
-    }
 
-    /** Returns the next row, skipping the blank rows of a sheet. */
-    private RowSource.@Nullable Row nextRow() throws IOException {
-        try {
-            RowSource.Row row;
-            do {
-                row = Objects.requireNonNull(source).next();
-            } while (row != null
-                    && !row.sheet().isEmpty()
-                    && cells(row).stream().allMatch(String::isBlank));
-            return row;
-        } catch (RuntimeException e) {
-            throw damaged(e);
+        private DataRecord record(Row row, List<String> cells) throws IOException {
+            long line = row.number();
+            String tooLarge = RecordOptions.tooLarge(options.largest());
+            if (cells.isEmpty()) {
+                lastRow = Optional.empty();
+                return new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), "");
+            }
+            int width = header.names().size();
+            List<String> literals = new ArrayList<>();
+            for (JsonNode value : row.values()) {
+                literals.add(TypedRows.literal(value));
+            }
+            while (cells.size() < width) {
+                cells.add("");
+                literals.add("null");
+            }
+            if (cells.stream().skip(width).anyMatch(cell -> !cell.isBlank())) {
+                notices.add("cells to the right of the header are ignored", place(line));
+            }
+            TableRow all = new TableRow(header, cells.subList(0, width), literals.subList(0, width), "");
+            boolean binary = header.text() < row.values().size()
+                    && row.values().get(header.text()).isBinary();
+            String wrong = all.size() > options.largest()
+                    ? tooLarge
+                    : binary ? "bytes that are not text (expected UTF-8)" : "";
+            Map<Field, String> values = columns.values(cells::get, false, line);
+            columns.check(values, cells::get, line);
+            lastRow = Optional.of(all);
+            return new DataRecord(line, ++number, values, wrong, Optional.empty(), "");
         }
-    }
-
-    private static List<String> cells(RowSource.Row row) throws IOException {
-        List<String> cells = new ArrayList<>();
-        for (JsonNode value : row.values()) {
-            cells.add(
-                    value.isNull()
-                            ? ""
-                            : value.isContainerNode()
-                                            || (value.isFloatingPointNumber() && Double.isFinite(value.asDouble()))
-                                    ? JSON.writeValueAsString(value)
-                                    : value.asText());
-        }
-        return cells;
-    }
-
-    /** The libraries report malformed files with many kinds of unchecked exception. */
-    private static IOException damaged(Exception e) {
-        if (e instanceof IOException direct) {
-            return direct;
-        }
-        return e.getCause() instanceof IOException cause
-                ? cause
-                : new IOException("a damaged file (" + e.getMessage() + ")", e);
     }
 
     @Override
     public void close() throws IOException {
-        try (channel) {
-            if (source != null) {
-                source.close();
-            }
-        } finally {
-            Files.deleteIfExists(copy);
-        }
+        rows.close();
     }
 }

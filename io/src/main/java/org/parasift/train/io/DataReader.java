@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class DataReader implements Closeable {
     final ByteWindow window;
     final RecordOptions options;
-    final Notices notices = new Notices();
+    final Notices notices;
     final TextDecoder decoder;
     final WrittenText texts;
     final ArticleFields articles;
@@ -20,6 +20,11 @@ public abstract class DataReader implements Closeable {
     BooleanSupplier stalled = () -> false;
 
     DataReader(ByteWindow window, RecordOptions options) {
+        this(window, options, new Notices());
+    }
+
+    DataReader(ByteWindow window, RecordOptions options, Notices notices) {
+        this.notices = notices;
         this.window = window;
         this.options = options;
         this.decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
@@ -54,6 +59,16 @@ public abstract class DataReader implements Closeable {
      */
     public Charset charset() {
         return window.input().charset();
+    }
+
+    /**
+     * Describes the location of the last record for messages.
+     *
+     * @param line the record's line or row
+     * @return the file name, the sheet unless it is the first, and the line
+     */
+    public String place(long line) {
+        return options.name() + ":" + line;
     }
 
     /** {@return all columns of the last record, if it is a table row} */

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the reader for a stream of records. */
 public final class DataReaders {
@@ -37,7 +39,25 @@ public final class DataReaders {
 
     /** Opens a Parquet file or Excel workbook that may expand to {@code ratio} times its size. */
     public static DataReader openBinary(LookAhead in, RecordOptions options, int ratio) throws IOException {
-        return new BinaryTableReader(in, beginsParquet(in.head()), options, ratio);
+        return openBinary(in, options, ratio, Map.of());
+    }
+
+    /** Opens a Parquet file or Excel workbook, and adds the columns of its {@code partition} to Parquet rows. */
+    public static DataReader openBinary(
+            LookAhead in, RecordOptions options, int ratio, Map<String, @Nullable String> partition)
+            throws IOException {
+        TypedRows rows = new TypedRows(in, options, ratio, partition);
+        try {
+            if (!rows.hasNestedText(options.fields())) {
+                return new BinaryTableReader(rows, options);
+            }
+            InputStream lines = rows.jsonLines(options.largest());
+            ByteWindow window = new ByteWindow(EncodedInput.open(lines, Optional.of(StandardCharsets.UTF_8)));
+            return new JsonReader(window, options, "").asTable();
+        } catch (IOException | RuntimeException e) {
+            rows.close();
+            throw e;
+        }
     }
 
     /**

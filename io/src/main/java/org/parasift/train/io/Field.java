@@ -12,7 +12,7 @@ public enum Field {
             plaintext cleantext cleanedtext newstext pagetext contenthtml contentrendered content:encoded bodyhtml html \
             story article paragraph paragraphs sentence sentences blocks message document \
             texto texte testo tekst \u0442\u0435\u043A\u0441\u0442 inhalt contenu contenido contenuto \
-            corpo cuerpo corps artikel articolo artigo"""),
+            corpo cuerpo corps artikel articolo artigo contentelements storyelements contentblocks bodyblocks"""),
     /** The record's identifier. */
     ID("id", "--id-column", "articleid docid documentid recordid textid uuid guid"),
     /** The article that a paragraph belongs to. */
@@ -30,7 +30,7 @@ public enum Field {
                     "paragraph para par absatz sentence sent segment passage chunk block line part",
                     "para par position pos order seq sequence index idx")),
     /** The label. */
-    LABEL("label", "--label-column", "labels class category target tag annotation"),
+    LABEL("label", "--label-column", "labels class category target tag annotation accept"),
     /** A finer class. */
     KIND("kind", "--kind-column", ""),
     /** The confidence in the label. */

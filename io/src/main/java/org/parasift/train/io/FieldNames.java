@@ -24,7 +24,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     private static final int NONE = -1;
 
     /** A longer string is a value, not a column name. */
-    private static final int LONGEST_NAME = 60;
+    private static final int MAX_NAME_LENGTH = 60;
 
     private static final Pattern LEFT_OUT = Pattern.compile("[-_.#\uFEFF\u200B\\p{Z}\\t-\\r\\x1C-\\x1F]+");
 
@@ -105,7 +105,24 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
      * @return the name in lower case, without separators
      */
     public static String plain(String name) {
-        return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) < 'a' || name.charAt(i) > 'z') {
+                return LEFT_OUT.matcher(name.toLowerCase(Locale.ROOT)).replaceAll("");
+            }
+        }
+        return name;
+    }
+
+    /** Returns false for a number or a long string, which are values rather than column names. */
+    static boolean mayBeName(String cell) {
+        return cell.length() <= MAX_NAME_LENGTH && !cell.matches("[0-9]+");
+    }
+
+    /** Returns whether a name is the requested one for the text or, unless the user chose that, a known alternative. */
+    boolean isTextName(String name) {
+        String plain = plain(name);
+        return plain.equals(plain(name(Field.TEXT)))
+                || (!isNamed(Field.TEXT) && Field.TEXT.others().contains(plain));
     }
 
     /**
@@ -148,7 +165,19 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     /** Returns the index of the name that holds a field, or -1. Ambiguous matches are refused. */
     int find(Field field, List<String> among) {
         int known = find(field, among, among);
-        return known != NONE || field != Field.TEXT || isNamed(field) ? known : soleText(among);
+        if (known != NONE || field != Field.TEXT || isNamed(field)) {
+            return known;
+        }
+        int sole = soleText(among);
+        // A flattened record names its columns by their paths, as in text.value.
+        return sole != NONE
+                ? sole
+                : find(
+                        field,
+                        among,
+                        among.stream()
+                                .map(name -> telling(List.of(name.split("\\.", -1))))
+                                .toList());
     }
 
     /** Matches only names that are known exactly; messages use the spellings in {@code shown}. */
@@ -225,7 +254,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     MalformedDataException missing(Field field, List<String> among) {
         List<String> named = new ArrayList<>(among);
         named.removeIf(String::isBlank);
-        if (named.stream().anyMatch(name -> name.length() > LONGEST_NAME || name.matches("[0-9]+"))) {
+        if (named.stream().anyMatch(name -> !mayBeName(name))) {
             return new MalformedDataException(
                     0, "no header with a column " + quote(name(field)), "column names in the first row");
         }

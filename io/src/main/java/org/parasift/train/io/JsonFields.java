@@ -3,6 +3,7 @@ package org.parasift.train.io;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -23,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  * alternative name, or a nested object, in that order. The previous object's paths are tried first. Not thread-safe.
  */
 final class JsonFields {
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
 
     /** The number of distinct sets of member names that are cached. */
-    private static final int MOST_FORMS = 1000;
+    private static final int MAX_FORMS = 1000;
 
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
@@ -46,7 +47,16 @@ final class JsonFields {
     private final Map<Field, String> otherNames = new EnumMap<>(Field.class);
     private final Map<List<String>, Map<Field, Integer>> known = new HashMap<>();
 
-    JsonFields(FieldNames names) {
+    private final UnusedFields unused;
+
+    /** The offset of each member of the last object that {@link UnusedFields} examines. */
+    private final Map<String, Integer> watched = new LinkedHashMap<>();
+
+    /** The last path that led to a text. */
+    private String lastPath = "";
+
+    JsonFields(FieldNames names, UnusedFields unused) {
+        this.unused = unused;
         this.names = names;
         this.textName = names.name(Field.TEXT);
         this.idName = names.name(Field.ID);
@@ -65,6 +75,11 @@ final class JsonFields {
         return "no field '" + textName + "' (expected the text in it; see --text-field)";
     }
 
+    private String notAString(boolean object) {
+        String columns = object ? "; in pandas, use to_json(orient=\"records\")" : "";
+        return "field '" + textName + "' is not a string (expected the text" + columns + ")";
+    }
+
     /** Returns whether the text is missing or null, which labelled data allows. */
     boolean lacksText(Found found) {
         return found.wrong().equals(nullText()) || found.wrong().equals(noText());
@@ -81,6 +96,13 @@ final class JsonFields {
         if (found.text() == null && found.wrong().isEmpty()) {
             otherText = locate(tree(object));
             found = otherText.isEmpty() ? found : parse(object);
+            lastPath = otherText.isEmpty() ? lastPath : otherText();
+        } else if (found.wrong().equals(notAString(true))) {
+            // The text field is an object such as {"value": "…", "language": "en"}.
+            List<String> path =
+                    locate(JSON.createObjectNode().set(textName, tree(object).get(textName)));
+            otherText = path.size() > 1 ? path : List.of();
+            found = otherText.isEmpty() ? found : parse(object);
         }
         if (found.id() == null && !idSearched) {
             idSearched = true;
@@ -92,41 +114,50 @@ final class JsonFields {
         return found.text() == null && found.wrong().isEmpty() ? new Found(found.id(), null, 0, 0, noText()) : found;
     }
 
-    /** Returns an empty text if the text field of an object is null, NaN or an empty array; otherwise {@code missing}. */
+    /** Returns an empty text if the text field, or an object around it, has no value; otherwise {@code missing}. */
     Found blank(String object, Found missing) {
         try (JsonParser parser = parser(object)) {
             for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                int depth = parser.getParsingContext().getNestingDepth();
-                if (token != JsonToken.FIELD_NAME || (depth != 1 && depth != otherText.size())) {
-                    continue;
-                }
-                String name = parser.currentName();
-                if (name.equals(textName)
-                        || (otherText.isEmpty()
-                                ? !names.isNamed(Field.TEXT) && isTextName(name)
-                                : name.equals(otherText.get(otherText.size() - 1)))) {
+                if (token == JsonToken.START_ARRAY) {
+                    parser.skipChildren();
+                } else if (token == JsonToken.FIELD_NAME && leadsToText(parser.getParsingContext())) {
                     JsonToken value = parser.nextToken();
                     int start = (int) parser.currentTokenLocation().getCharOffset();
-                    boolean none =
-                            value == JsonToken.VALUE_NULL || (value == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN());
-                    int length = parser.getTextLength();
-                    if (none) {
-                        return new Found(missing.id(), "", start, start + length, "");
+                    if (value == JsonToken.VALUE_NULL || (value == JsonToken.VALUE_NUMBER_FLOAT && parser.isNaN())) {
+                        return new Found(missing.id(), "", start, start + parser.getTextLength(), "");
                     }
-                    return value == JsonToken.START_ARRAY && parser.nextToken() == JsonToken.END_ARRAY
-                            ? new Found(
-                                    missing.id(),
-                                    "",
-                                    start,
-                                    (int) parser.currentTokenLocation().getCharOffset() + 1,
-                                    "")
-                            : missing;
+                    if (value == JsonToken.START_ARRAY && JsonParagraphs.isEmpty(parser.readValueAsTree())) {
+                        int end = (int) parser.currentLocation().getCharOffset();
+                        return new Found(missing.id(), "", start, end, "");
+                    }
+                    if (value != JsonToken.START_OBJECT) {
+                        break;
+                    }
                 }
             }
             return missing;
         } catch (IOException e) {
             throw broken(e);
         }
+    }
+
+    private boolean leadsToText(JsonStreamContext member) {
+        String path = "";
+        boolean known = true;
+        for (JsonStreamContext level = member; !level.inRoot(); level = level.getParent()) {
+            path = level.getCurrentName() + "." + path;
+            known &= names.isTextName(level.getCurrentName());
+        }
+        return known || (textName + ".").startsWith(path) || (lastPath + ".").startsWith(path);
+    }
+
+    /** Compares the fields of the last object with its other members; see {@link UnusedFields}. */
+    void check(String object, Map<Field, String> values, long line) {
+        unused.check(values, otherNames, watched.keySet(), name -> textAt(object, watched.getOrDefault(name, 0)), line);
+    }
+
+    private static String textAt(String object, int offset) {
+        return JsonParagraphs.ofText(tree(object.substring(offset)));
     }
 
     private Found parse(String object) {
@@ -136,6 +167,7 @@ final class JsonFields {
         }
         try (JsonParser parser = JSON.getFactory().createParser(object)) {
             parser.nextToken();
+            watched.clear();
             Members members = new Members();
             members.read(parser, 0);
             if (parser.nextToken() != null) {
@@ -176,15 +208,25 @@ final class JsonFields {
             while (parser.nextToken() != JsonToken.END_OBJECT) {
                 String field = parser.currentName();
                 JsonToken value = parser.nextToken();
-                if (depth == 0 && field.equals(textName)) {
-                    asked = text(parser, value);
-                    wrong = asked != null ? "" : value == JsonToken.VALUE_NULL ? nullText() : noString(value);
+                boolean inside =
+                        value == JsonToken.START_OBJECT && otherText.size() > 1 && field.equals(otherText.get(0));
+                if (depth == 0 && field.equals(textName) && !inside) {
+                    asked = text(parser, value, true);
+                    wrong = asked != null
+                            ? ""
+                            : value == JsonToken.VALUE_NULL ? nullText() : notAString(value == JsonToken.START_OBJECT);
                 } else if (depth < otherText.size() && field.equals(otherText.get(depth))) {
                     if (value == JsonToken.START_OBJECT && depth + 1 < otherText.size()) {
                         read(parser, depth + 1);
                     } else if (depth + 1 == otherText.size()) {
-                        other = text(parser, value);
+                        other = text(parser, value, false);
                     }
+                } else if (depth == 0
+                        && (value == JsonToken.VALUE_STRING || value == JsonToken.START_ARRAY)
+                        && !field.equals(idName)
+                        && !field.equals(otherId)
+                        && unused.matters(field)) {
+                    watched.put(field, (int) parser.currentTokenLocation().getCharOffset());
                 } else if (value.isScalarValue() && value != JsonToken.VALUE_NULL) {
                     if (depth == 0 && (field.equals(idName) || (id == null && field.equals(otherId)))) {
                         id = parser.getText();
@@ -196,18 +238,14 @@ final class JsonFields {
             }
         }
 
-        private String noString(JsonToken value) {
-            String columns = value == JsonToken.START_OBJECT ? "; in pandas, use to_json(orient=\"records\")" : "";
-            return "field '" + textName + "' is not a string (expected the text" + columns + ")";
-        }
-
         /** Reads a string or an array of text parts, or returns null for any other value. */
-        private @Nullable Found text(JsonParser parser, JsonToken value) throws IOException {
+        private @Nullable Found text(JsonParser parser, JsonToken value, boolean requested) throws IOException {
             int start = (int) parser.currentTokenLocation().getCharOffset();
             String text = parser.getText();
             if (value.isStructStart()) {
                 String name = String.valueOf(parser.currentName());
-                text = JsonParagraphs.of(name, parser.readValueAsTree());
+                JsonNode parts = parser.readValueAsTree();
+                text = requested ? JsonParagraphs.ofText(parts) : JsonParagraphs.of(name, parts);
                 if (text.isEmpty()) {
                     return null;
                 }
@@ -230,7 +268,7 @@ final class JsonFields {
     private List<String> locate(JsonNode root) {
         List<List<String>> strings = new ArrayList<>();
         Map<List<String>, JsonNode> objects = Map.of(List.of(), root);
-        for (int depth = 1; depth <= DEEPEST && !objects.isEmpty(); depth++) {
+        for (int depth = 1; depth <= MAX_DEPTH && !objects.isEmpty(); depth++) {
             List<List<String>> level = new ArrayList<>();
             objects = descend(objects, level);
             int index = names.findText(level, true);
@@ -240,7 +278,16 @@ final class JsonFields {
             strings.addAll(level);
         }
         int index = names.findText(strings, false);
-        return index < 0 ? List.of() : strings.get(index);
+        return index >= 0 ? strings.get(index) : names.isNamed(Field.TEXT) ? List.of() : blocks(root);
+    }
+
+    /** Finds the only member whose elements are typed as paragraphs, whatever its name. */
+    private static List<String> blocks(JsonNode root) {
+        boolean titled = root.has("title") || root.has("headline");
+        List<String> found = JsonRows.names(root).stream()
+                .filter(name -> JsonParagraphs.isBlocks(root.path(name), titled))
+                .toList();
+        return found.size() == 1 ? found : List.of();
     }
 
     /** Adds the paths of the texts in these objects to {@code texts}, and returns the objects one level down. */
@@ -286,6 +333,7 @@ final class JsonFields {
     /** Discards the remembered path, which belonged to a wrapper. */
     void forget() {
         otherText = List.of();
+        lastPath = "";
         idSearched = false;
     }
 
@@ -333,7 +381,7 @@ final class JsonFields {
 
     private void add(JsonNode object, Map<Field, String> values) {
         List<String> among = JsonRows.names(object);
-        if (known.size() > MOST_FORMS) {
+        if (known.size() > MAX_FORMS) {
             known.clear();
         }
         known.computeIfAbsent(among, names::find).forEach((field, index) -> {

@@ -171,7 +171,7 @@ final class JsonNesting {
                 int length = length(member.getKey(), value);
                 boolean text = length >= (hasTitle(node) ? 1 : ARTICLE_CHARS) && fields.isTextName(member.getKey());
                 article |= text && path.isEmpty();
-                if (!text) {
+                if (!text && !JsonParagraphs.isRuns(value)) {
                     collect(value, List.of(), found);
                 }
             }
@@ -194,6 +194,6 @@ final class JsonNesting {
     }
 
     static boolean hasTitle(JsonNode node) {
-        return node.has("title") || node.has("headline");
+        return node.has("title") || node.has("headline") || node.has("headlines");
     }
 }

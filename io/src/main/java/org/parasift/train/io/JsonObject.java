@@ -30,6 +30,9 @@ public record JsonObject(
         String before,
         String lineEnd,
         List<Integer> breaks) {
+    /** A shorter text may be a title too. */
+    private static final int LONG_TEXT = 500;
+
     private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
 
     /** Copies the line breaks. */
@@ -40,6 +43,13 @@ public record JsonObject(
     /** {@return the parsed object} */
     public JsonNode tree() {
         return JsonFields.tree(line);
+    }
+
+    /** {@return the parsed object, with null in place of a long text, which is faster than {@link #tree()}} */
+    public JsonNode metadata() {
+        return end - start < LONG_TEXT
+                ? tree()
+                : JsonFields.tree(line.substring(0, start) + "null" + line.substring(end));
     }
 
     /** {@return the object as it appears in the input, including the text before it and its line terminator} */

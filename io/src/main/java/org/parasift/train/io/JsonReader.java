@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * failed record. The text between objects is kept, so that the file can be restored.
  */
 public final class JsonReader extends DataReader {
-    private static final int MOST_NAMES = 100;
+    private static final int MAX_NAMES = 100;
 
     private final JsonSplitter objects;
     private final JsonFields fields;
@@ -43,6 +43,7 @@ public final class JsonReader extends DataReader {
     private boolean isPart;
     private long elements;
     private boolean blankTexts;
+    private boolean table;
 
     /**
      * Creates a reader.
@@ -63,7 +64,7 @@ public final class JsonReader extends DataReader {
                 options,
                 notices,
                 before + window.byteOrderMark() + window.input().transcodedMark());
-        this.fields = new JsonFields(options.fields());
+        this.fields = new JsonFields(options.fields(), new UnusedFields(options, notices));
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
     }
@@ -77,6 +78,12 @@ public final class JsonReader extends DataReader {
     public JsonReader withBlankTexts(boolean allowed) {
         blankTexts = allowed;
         return this;
+    }
+
+    /** Treats the objects as table rows: an empty text is allowed, and paragraph rows keep their other columns. */
+    JsonReader asTable() {
+        table = true;
+        return withBlankTexts(true);
     }
 
     @Override
@@ -110,7 +117,8 @@ public final class JsonReader extends DataReader {
     /** Returns the object's record, or null if it is a wrapper whose records come next. */
     private @Nullable DataRecord object() {
         String text = decoded();
-        String line = text.replace('\n', ' ').replace('\r', ' ');
+        boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
+        String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
         if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
             together.addAll(JsonRows.of(JsonFields.tree(line), options.fields()));
         }
@@ -156,7 +164,11 @@ public final class JsonReader extends DataReader {
 
     /** Creates the record of an object; {@code original} is its source, including line breaks. */
     private DataRecord record(String line, JsonFields.Found located, String original) {
-        reportNested(line);
+        // An empty string stands in for the text, which need not be parsed again.
+        reportNested(
+                located.text() == null
+                        ? line
+                        : line.substring(0, located.start()) + "\"\"" + line.substring(located.end()));
         JsonFields.Found found = located.text() == null && blankTexts ? fields.blank(line, located) : located;
         if (found.text() == null) {
             if (labelled && fields.lacksText(found)) {
@@ -178,7 +190,8 @@ public final class JsonReader extends DataReader {
         articles.see(fields.otherNames(), values, objects.line());
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
-        if (isPart) {
+        fields.check(line, values, objects.line());
+        if (isPart || (table && articles.inArticles())) {
             row = Optional.of(TableRow.of(
                     new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
         }
@@ -197,7 +210,7 @@ public final class JsonReader extends DataReader {
                 found.end(),
                 objects.takeBetween(),
                 lineEnd,
-                breaks(original));
+                line.equals(original) ? List.of() : breaks(original));
     }
 
     private String decoded() {
@@ -234,7 +247,7 @@ public final class JsonReader extends DataReader {
                     where() + " " + MalformedDataException.quote(String.join(", ", contents.values())));
         }
         objects.open(byteOffsets(line, contents.starts()));
-        arrays.addAll(arrays.size() < MOST_NAMES ? contents.arrays() : Set.of());
+        arrays.addAll(arrays.size() < MAX_NAMES ? contents.arrays() : Set.of());
         fields.forget();
         contents.unread().forEach(this::reportUnread);
         return true;

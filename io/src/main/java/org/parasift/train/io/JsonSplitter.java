@@ -92,7 +92,7 @@ final class JsonSplitter {
             pass(size);
             return tooLarge();
         }
-        long lines = lines(window.start(), window.start() + size);
+        long lines = end < 0 ? lines(window.start(), next()) : scanner.lineFeeds() + lines(end(), next());
         line += lines;
         onePerLine = lines == 1;
         return Piece.OBJECT;

@@ -40,6 +40,10 @@ public record RecordOptions(
         this(name, fields, encoding, lenient, largest, UnaryOperator.identity(), false, false, 1);
     }
 
+    RecordOptions withName(String newName) {
+        return new RecordOptions(newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine);
+    }
+
     /**
      * Describes an oversized record.
      *

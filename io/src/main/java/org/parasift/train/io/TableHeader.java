@@ -21,9 +21,6 @@ import org.parasift.train.io.RowSplitter.Quotes;
 record TableHeader(char separator, List<String> names, RowSplitter row, long line, boolean title) {
     private static final String SEPARATORS = ",;\t|";
 
-    /** The number of rows searched for the header. */
-    private static final int ROWS = 30;
-
     private static final int HEAD = 1 << 16;
 
     private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?[,;\t|]*", Pattern.CASE_INSENSITIVE);
@@ -71,19 +68,19 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
     /**
      * A candidate header row.
      *
-     * @param known the number of requested columns that it names
+     * @param score its {@link HeaderSearch#score}
      * @param first whether only blank rows precede it
+     * @param isSure whether it is the header regardless of later rows
      */
-    private record Candidate(char separator, int start, long line, List<String> names, int known, boolean first) {
-        static final Candidate NONE = new Candidate(',', 0, 0, List.of(), -1, false);
+    private record Candidate(
+            char separator, int start, long line, List<String> names, int score, boolean first, boolean isSure) {
+        static final Candidate NONE = new Candidate(',', 0, 0, List.of(), -1, false, false);
 
         boolean isBetterThan(Candidate other) {
-            return known != other.known ? known > other.known : names.size() > other.names.size();
-        }
-
-        /** Returns whether this is the header regardless of later rows. */
-        boolean isSure() {
-            return first && known > 0;
+            if (score != other.score) {
+                return score > other.score;
+            }
+            return names.size() != other.names.size() ? names.size() > other.names.size() : first && !other.first;
         }
 
         TableHeader header(ByteWindow window, FieldNames fields) {
@@ -107,29 +104,17 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
         RowSplitter row = new RowSplitter(separator);
         Candidate best = Candidate.NONE;
         int at = window.start();
-        boolean first = true;
-        boolean titles = true;
+        HeaderSearch search = new HeaderSearch(fields);
         long line = 1;
-        for (int rows = 0; rows < ROWS && at < window.end(); rows++) {
+        for (int rows = 0; rows < HeaderSearch.ROWS && !best.isSure() && at < window.end(); rows++) {
             if (!row.split(window.bytes(), at, window.end(), window.ended(), Quotes.NAMES)) {
                 break;
             }
             List<String> names = names(window.bytes(), row);
-            long filled = names.stream().filter(name -> !name.isBlank()).count();
             boolean hint =
                     line == 1 && SEPARATOR_LINE.matcher(firstLine(window)).matches();
-            if (filled > 0 && !hint) {
-                int known = fields.known(names);
-                Candidate candidate = new Candidate(separator, at, line, names, known, first);
-                // Below a row of several values only a row of several names can be a header.
-                if ((first || known > 1 || (titles && known > 0)) && candidate.known > best.known) {
-                    best = candidate;
-                }
-                if (best.isSure()) {
-                    break;
-                }
-                first = false;
-                titles &= filled == 1;
+            if (!hint && search.offer(names)) {
+                best = new Candidate(separator, at, line, names, search.score(), search.isFirst(), search.isSure());
             }
             line += TextDecoder.lines(window.bytes(), at, row.next());
             at = row.next();

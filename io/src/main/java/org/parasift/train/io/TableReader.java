@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,8 +24,7 @@ public final class TableReader extends DataReader {
     private final TableHeader header;
     private final RowSplitter row;
     private final int longestHeader;
-    private final Map<Field, Integer> columns;
-    private final Map<Field, String> names = new EnumMap<>(Field.class);
+    private final TableColumns columns;
     private long line;
     private long number;
     private final int named;
@@ -64,24 +62,15 @@ public final class TableReader extends DataReader {
         skipped.append((window.byteOrderMark() + window.input().transcodedMark()).isEmpty() ? "" : "\u00EF\u00BB\u00BF")
                 .append(raw(0, window.start()));
 
-        if (header.title()) {
-            notices.add("skipped lines above the header", options.name());
-        }
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
-        this.columns = options.fields().find(header.names());
+        this.columns = new TableColumns(header.names(), header.title(), options, notices);
         this.layout = new TableRow.Header(
                 header.names(),
-                columns.getOrDefault(Field.TEXT, 0),
+                columns.text(),
                 header.separator() == 0 ? ',' : header.separator(),
                 skipped.toString().endsWith("\r\n") ? "\r\n" : "\n",
                 window.byteOrderMark());
-        columns.forEach((field, column) -> names.put(field, header.names().get(column)));
-        names.forEach((field, name) -> {
-            if (field != Field.ID && field != Field.ARTICLE && field != Field.PARAGRAPH) {
-                options.fields().notice(field, name).ifPresent(notice -> notices.add(notice, options.name()));
-            }
-        });
     }
 
     /**
@@ -91,7 +80,7 @@ public final class TableReader extends DataReader {
      * @return true if the table has a column for it
      */
     public boolean has(Field field) {
-        return columns.containsKey(field);
+        return columns.names().containsKey(field);
     }
 
     /** The number of columns up to the last named one. */
@@ -109,7 +98,7 @@ public final class TableReader extends DataReader {
             row.commasQuoted(header.quotesCommas(window, stalled));
         }
         begun = true;
-        return sampler.next(names);
+        return sampler.next(columns.names());
     }
 
     @Override
@@ -145,7 +134,7 @@ public final class TableReader extends DataReader {
                         row.countUpTo(window.start() + options.largest()));
             }
             if (isHeader()) {
-                notices.add("skipped a repeated header row", options.name() + ":" + begin);
+                notices.add(TableColumns.REPEATED_HEADER, options.name() + ":" + begin);
             } else if (!isEmpty()) {
                 String wrong = wrongCount();
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
@@ -279,23 +268,24 @@ public final class TableReader extends DataReader {
     /** Consumes the current row and returns its record. Only the given number of leading values is reliable. */
     private DataRecord record(long begin, String reason, int whole) {
         number++;
-        String wrong = reason;
-        Map<Field, String> values = new EnumMap<>(Field.class);
-        for (Map.Entry<Field, Integer> column : columns.entrySet()) {
-            int index = column.getValue() + shift;
-            if (index < whole) {
-                try {
-                    String value = value(index, begin);
-                    boolean tabs = header.separator() == '\t' && !row.isQuoted(index);
-                    values.put(
-                            column.getKey(),
-                            column.getKey() != Field.TEXT
-                                    ? value.strip()
-                                    : tabs ? texts.ofTabs(value, begin) : texts.of(value, begin));
-                } catch (MalformedDataException e) {
-                    wrong = wrong.isEmpty() ? String.valueOf(e.getMessage()) : wrong;
-                }
-            }
+        List<String> errors = new ArrayList<>();
+        int text = columns.text() + shift;
+        boolean escaped = header.separator() == '\t' && text < whole && !row.isQuoted(text);
+        Map<Field, String> values = columns.values(
+                column -> {
+                    try {
+                        return column + shift < whole ? value(column + shift, begin) : null;
+                    } catch (MalformedDataException e) {
+                        errors.add(String.valueOf(e.getMessage()));
+                        return null;
+                    }
+                },
+                escaped,
+                begin);
+        String wrong = reason.isEmpty() && !errors.isEmpty() ? errors.get(0) : reason;
+        if (wrong.isEmpty()) {
+            columns.check(
+                    values, column -> row.value(window.bytes(), column + shift, new TextDecoder(true, true), 0), begin);
         }
         boolean keep = row.end() - window.start() <= options.largest();
         lastRow = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
@@ -334,7 +324,7 @@ public final class TableReader extends DataReader {
                 json.append(json.length() == 1 ? "" : ", ")
                         .append(JsonObject.quote(header.names().get(i).strip()))
                         .append(": ");
-                boolean text = Integer.valueOf(i).equals(columns.get(Field.TEXT));
+                boolean text = has(Field.TEXT) && i == columns.text();
                 textStart = text ? json.length() : textStart;
                 json.append(JsonObject.quote(value(i + shift, begin)));
                 textEnd = text ? json.length() : textEnd;

@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Converts values to plain text: HTML, lists of paragraphs in Python or JSON syntax, and escaped line breaks in TSV.
+ * Converts values to plain text: HTML, lists of paragraphs or blocks in Python or JSON syntax, and escaped line breaks in TSV.
  * Each conversion is reported. Not thread-safe.
  *
  * @param options the file name and the HTML converter
@@ -20,9 +21,15 @@ public record WrittenText(RecordOptions options, Notices notices) {
     private static final ObjectMapper LISTS = JsonMapper.builder()
             .enable(JsonReadFeature.ALLOW_SINGLE_QUOTES)
             .enable(JsonReadFeature.ALLOW_BACKSLASH_ESCAPING_ANY_CHARACTER)
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
-    private static final Pattern LIST = Pattern.compile("(?s)\\s*+\\[\\s*+['\"].*['\"]\\s*+,?+\\s*+\\]\\s*+");
+    private static final Pattern LIST = Pattern.compile("\\s*+(?:\\[\\s*+\\{?|\\{)\\s*+['\"]");
+
+    /** Matches a quoted string, or else a constant that Python spells differently from JSON. */
+    private static final Pattern PYTHON_CONSTANT =
+            Pattern.compile("'(?:[^'\\\\]++|\\\\.)*+'?|\"(?:[^\"\\\\]++|\\\\.)*+\"?|(None|True|False|nan)");
+
     private static final Pattern PYTHON_HEX = Pattern.compile("\\\\x([0-9a-f]{2})");
 
     /** Excludes the start of a name in a Windows path. */
@@ -38,7 +45,11 @@ public record WrittenText(RecordOptions options, Notices notices) {
     public String of(String value, long line) {
         String text = listed(value);
         if (!text.equals(value)) {
-            notices.add("read a list as one paragraph per element", options.name() + ":" + line);
+            notices.add(
+                    value.stripLeading().startsWith("{")
+                            ? "read only the text of a serialized object"
+                            : "read a list as one paragraph per element",
+                    options.name() + ":" + line);
         }
         String plain = options.markup().apply(text);
         if (!plain.equals(text)) {
@@ -48,19 +59,22 @@ public record WrittenText(RecordOptions options, Notices notices) {
     }
 
     private static String listed(String value) {
-        if (value.indexOf('[') < 0 || !LIST.matcher(value).matches()) {
+        if (!LIST.matcher(value).lookingAt()) {
             return value;
         }
         try {
-            JsonNode list = LISTS.readTree(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"));
-            List<String> paragraphs = new ArrayList<>();
-            for (JsonNode element : list) {
-                if (!element.isTextual()) {
-                    return value;
-                }
-                paragraphs.add(element.asText());
+            String json = PYTHON_CONSTANT
+                    .matcher(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"))
+                    .replaceAll(token -> token.group(1) == null ? "$0" : "null");
+            JsonNode parts = LISTS.readTree(json);
+            List<String> strings = new ArrayList<>();
+            parts.forEach(part -> strings.add(part.textValue()));
+            if (parts.isArray() && !strings.contains(null)) {
+                return String.join("\n", strings);
             }
-            return String.join("\n", paragraphs);
+            String text = JsonParagraphs.ofText(
+                    parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);
+            return text.isEmpty() ? value : text;
         } catch (JsonProcessingException e) {
             return value; // prose in brackets
         }

@@ -9,10 +9,13 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.Period;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,13 +35,13 @@ import org.apache.parquet.schema.Type;
 /** A node of a Parquet schema. Converts its values to JSON, with dates and times in ISO 8601. */
 record ParquetField(SchemaElement element, List<ParquetField> children) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final int DEEPEST = 100;
+    private static final int MAX_DEPTH = 100;
     private static final long JULIAN_DAY_OF_EPOCH = 2_440_588;
 
     /** Builds the tree from the footer's depth-first list. */
     static ParquetField read(Iterator<SchemaElement> elements, int depth) throws IOException {
-        if (depth > DEEPEST) {
-            throw new IOException("a deeply nested schema (expected at most " + DEEPEST + " levels)");
+        if (depth > MAX_DEPTH) {
+            throw new IOException("a deeply nested schema (expected at most " + MAX_DEPTH + " levels)");
         }
         SchemaElement element = elements.next();
         List<ParquetField> children = new ArrayList<>();
@@ -63,6 +66,22 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
                 PrimitiveType.PrimitiveTypeName.valueOf(physical),
                 element.getType_length(),
                 element.getName());
+    }
+
+    /** Returns the total bytes of the strings in a group, without copying them. */
+    long size(Group group) {
+        long size = 0;
+        for (int field = 0; field < children.size(); field++) {
+            ParquetField child = children.get(field);
+            for (int i = 0; i < group.getFieldRepetitionCount(field); i++) {
+                if (!child.children.isEmpty()) {
+                    size += child.size(group.getGroup(field, i));
+                } else if (child.element.getType() == org.apache.parquet.format.Type.BYTE_ARRAY) {
+                    size += group.getBinary(field, i).length();
+                }
+            }
+        }
+        return size;
     }
 
     List<JsonNode> members(Group group) {
@@ -140,6 +159,10 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
             case "TIMESTAMP_MILLIS" -> JSON.textNode(Instant.ofEpochMilli(value).toString());
             case "TIMESTAMP_MICROS" ->
                 JSON.textNode(Instant.EPOCH.plus(value, ChronoUnit.MICROS).toString());
+            case "TIME_MILLIS" ->
+                JSON.textNode(LocalTime.MIN.plus(value, ChronoUnit.MILLIS).toString());
+            case "TIME_MICROS" ->
+                JSON.textNode(LocalTime.MIN.plus(value, ChronoUnit.MICROS).toString());
             case "DECIMAL" -> DecimalNode.valueOf(BigDecimal.valueOf(value, element.getScale()));
             case "UINT_32" -> JSON.numberNode(value & 0xFFFFFFFFL);
             case "UINT_64" -> JSON.numberNode(new BigInteger(Long.toUnsignedString(value)));
@@ -151,7 +174,7 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
         return unit.isSetMILLIS() ? ChronoUnit.MILLIS : unit.isSetMICROS() ? ChronoUnit.MICROS : ChronoUnit.NANOS;
     }
 
-    /** Older writers do not mark strings, so any valid UTF-8 is text. Other bytes are written in Base64. */
+    /** Older writers do not mark strings, so valid UTF-8 without NUL is text. Other bytes are written in Base64. */
     private JsonNode bytes(byte[] value) {
         if (annotation().equals("DECIMAL")) {
             return DecimalNode.valueOf(new BigDecimal(new BigInteger(value), element.getScale()));
@@ -160,9 +183,33 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
             ByteBuffer bits = ByteBuffer.wrap(value);
             return JSON.textNode(new UUID(bits.getLong(), bits.getLong()).toString());
         }
+        if (element.isSetLogicalType() && element.getLogicalType().isSetFLOAT16()) {
+            return JSON.numberNode(half((value[1] << 8) | (value[0] & 0xFF)));
+        }
+        if (annotation().equals("INTERVAL")) {
+            return JSON.textNode(interval(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN)));
+        }
         String text = new String(value, StandardCharsets.UTF_8);
-        return text.indexOf('\uFFFD') < 0 || Arrays.equals(value, text.getBytes(StandardCharsets.UTF_8))
+        boolean valid = text.indexOf('\uFFFD') < 0 || Arrays.equals(value, text.getBytes(StandardCharsets.UTF_8));
+        return valid && (element.isSetConverted_type() || text.indexOf('\0') < 0)
                 ? JSON.textNode(text)
                 : JSON.binaryNode(value);
+    }
+
+    /** Decodes an IEEE 754 half-precision number; the argument has its sign. */
+    private static double half(int bits) {
+        int exponent = (bits >> 10) & 0x1F;
+        int fraction = bits & 0x3FF;
+        double magnitude = exponent == 0x1F
+                ? (fraction == 0 ? Double.POSITIVE_INFINITY : Double.NaN)
+                : Math.scalb((double) (exponent == 0 ? fraction : fraction + 0x400), Math.max(1, exponent) - 25);
+        return bits < 0 ? -magnitude : magnitude;
+    }
+
+    /** Formats months, days and milliseconds as an ISO 8601 duration. */
+    private static String interval(ByteBuffer value) {
+        Period period = Period.of(0, value.getInt(), value.getInt());
+        String time = Duration.ofMillis(Integer.toUnsignedLong(value.getInt())).toString();
+        return period.isZero() ? time : period + (time.equals("PT0S") ? "" : time.substring(1));
     }
 }

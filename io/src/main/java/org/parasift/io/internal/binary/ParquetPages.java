@@ -9,7 +9,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.util.function.LongConsumer;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPInputStream;
 import org.apache.parquet.bytes.BytesInput;
@@ -27,17 +26,26 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads and decompresses the pages of one column chunk, one at a time. */
 final class ParquetPages implements PageReader {
+    /** The memory that a decoded dictionary needs per entry, in addition to its page. */
+    private static final long ENTRY_BYTES = 64;
+
     private final FileChannel file;
     private final ColumnMetaData column;
-    private final LongConsumer reserve;
+    private final Budget budget;
     private long position;
     private long values;
+    private long pageBytes;
 
-    /** {@code reserve} is told the size of each page before it is allocated, and throws if that is too much. */
-    ParquetPages(FileChannel file, ColumnMetaData column, LongConsumer reserve) {
+    /** Accounts for pages before they are allocated. */
+    interface Budget {
+        /** Adds to the bytes in memory and to the bytes decompressed so far, and throws if either is too much. */
+        void add(long held, long decompressed) throws IOException;
+    }
+
+    ParquetPages(FileChannel file, ColumnMetaData column, Budget budget) {
         this.file = file;
         this.column = column;
-        this.reserve = reserve;
+        this.budget = budget;
         long dictionary = column.getDictionary_page_offset();
         position = dictionary > 0 ? Math.min(dictionary, column.getData_page_offset()) : column.getData_page_offset();
     }
@@ -55,7 +63,7 @@ final class ParquetPages implements PageReader {
             if (dictionary == null) {
                 return null;
             }
-            reserve.accept(dictionary.getNum_values());
+            budget.add(ENTRY_BYTES * Math.max(0, dictionary.getNum_values()), 0);
             return new DictionaryPage(
                     decompress(body(header), 0, header),
                     dictionary.getNum_values(),
@@ -70,7 +78,9 @@ final class ParquetPages implements PageReader {
         try {
             while (values < column.getNum_values()) {
                 PageHeader header = header();
+                budget.add(-pageBytes, 0);
                 byte[] body = body(header);
+                pageBytes = header.getUncompressed_page_size();
                 var v1 = header.getData_page_header();
                 var v2 = header.getData_page_header_v2();
                 if (v1 != null) {
@@ -112,9 +122,15 @@ final class ParquetPages implements PageReader {
     }
 
     private byte[] body(PageHeader header) throws IOException {
-        reserve.accept(Math.max(header.getCompressed_page_size(), header.getUncompressed_page_size()));
-        byte[] body = Channels.newInputStream(file).readNBytes(header.getCompressed_page_size());
-        position = file.position();
+        int stored = header.getCompressed_page_size();
+        int size = header.getUncompressed_page_size();
+        if (stored < 0 || size < 0 || stored > file.size() - file.position()) {
+            throw new IOException("a damaged Parquet page (wrong size)");
+        }
+        budget.add((long) stored + size, size);
+        byte[] body = TemporaryFile.read(file, file.position(), stored);
+        position = file.position() + stored;
+        budget.add(-stored, 0);
         CRC32 sum = new CRC32();
         sum.update(body);
         if (header.isSetCrc() && header.getCrc() != (int) sum.getValue()) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.Channels;
@@ -36,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class ParquetRows implements RowSource {
     private static final int TAIL = 8;
 
+    /** The approximate memory that a parsed footer needs per stored byte. */
+    private static final long FOOTER_EXPANSION = 8;
+
     private final FileChannel file;
     private final Limits limits;
     private final ParquetField root;
@@ -44,6 +46,7 @@ public final class ParquetRows implements RowSource {
     private @Nullable RecordReader<Group> records;
     private long left;
     private long number;
+    private long held;
     private long decompressed;
 
     /** Reads the footer. The caller closes the channel. */
@@ -58,13 +61,21 @@ public final class ParquetRows implements RowSource {
                 || length > file.size() - TAIL) {
             throw new IOException("a truncated Parquet file (expected a footer at its end)");
         }
-        limits.check(length, 0);
+        limits.check(FOOTER_EXPANSION * length, 0);
         FileMetaData footer = Util.readFileMetaData(
                 new BufferedInputStream(Channels.newInputStream(file.position(file.size() - TAIL - length))));
         root = ParquetField.read(footer.getSchemaIterator(), 0);
         schema = new MessageType(
                 "row", root.children().stream().map(ParquetField::type).toList());
         groups = footer.getRow_groupsIterator();
+    }
+
+    /** Returns the path of each value that lies inside a struct, list or map. */
+    public List<List<String>> nestedPaths() {
+        return schema.getColumns().stream()
+                .filter(column -> column.getPath().length > 1 || column.getMaxRepetitionLevel() > 0)
+                .map(column -> List.of(column.getPath()))
+                .toList();
     }
 
     @Override
@@ -84,6 +95,8 @@ public final class ParquetRows implements RowSource {
             }
             RowGroup group = groups.next();
             left = group.getNum_rows();
+            records = null; // frees the previous group's pages
+            held = 0;
             records = left <= 0
                     ? null
                     : new ColumnIOFactory()
@@ -91,7 +104,8 @@ public final class ParquetRows implements RowSource {
                             .getRecordReader(pages(group), new GroupRecordConverter(schema));
         }
         left--;
-        return new Row("", number++, root.members(records.read()));
+        Group row = records.read();
+        return new Row("", number++, root.size(row) > limits.row() ? List.of() : root.members(row));
     }
 
     private PageReadStore pages(RowGroup group) {
@@ -114,13 +128,10 @@ public final class ParquetRows implements RowSource {
         };
     }
 
-    private void reserve(long bytes) {
-        decompressed += bytes;
-        try {
-            limits.check(bytes, decompressed);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private void reserve(long moreHeld, long moreDecompressed) throws IOException {
+        held += moreHeld;
+        decompressed += moreDecompressed;
+        limits.check(held, decompressed);
     }
 
     @Override

@@ -13,23 +13,37 @@ public interface RowSource extends Closeable {
      *
      * @param sheet the name of its sheet, or empty
      * @param number its position in the sheet
-     * @param values its values
+     * @param values its values; none for a Parquet row that exceeds {@link Limits#row}
      */
     record Row(String sheet, long number, List<JsonNode> values) {}
 
     /**
      * Limits on decompressed sizes.
      *
-     * @param part the maximum bytes of a part that must be held in memory
+     * @param part the maximum bytes of pages or string offsets that are held in memory at once
      * @param total the maximum bytes of the whole file
+     * @param row the maximum bytes of a row
      */
-    record Limits(long part, long total) {
+    record Limits(long part, long total, long row) {
+        /** Applies one limit to both parts and rows. */
+        public Limits(long part, long total) {
+            this(part, total, part);
+        }
+
         void check(long partSize, long totalSize) throws IOException {
             if (totalSize > total) {
-                throw new IOException("decompresses to more than " + total + " bytes (see --largest-ratio)");
+                throw new IOException("decompresses to more than " + total
+                        + " bytes (possible decompression bomb; see --largest-ratio)");
             }
-            if (partSize < 0 || partSize > part) {
-                throw new IOException("a part of more than " + part + " bytes (see --largest-record)");
+            if (partSize > part) {
+                throw new IOException("needs more than " + part
+                        + " bytes of memory at once (increase the heap size, as in PARASIFT_JAVA_OPTS=-Xmx8g)");
+            }
+        }
+
+        void checkRow(long size) throws IOException {
+            if (size > row) {
+                throw new IOException("a row or part of more than " + row + " bytes (see --largest-record)");
             }
         }
     }

@@ -2,119 +2,271 @@ package org.parasift.io.internal.binary;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.IOException;
-import java.io.InputStream;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Iterator;
-import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import org.dhatim.fastexcel.reader.Cell;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.ReadingOptions;
-import org.dhatim.fastexcel.reader.Sheet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import javax.xml.stream.XMLStreamException;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
-/** Streams the rows of all sheets in an Excel workbook. Formulas give their cached values. */
+/** Streams the rows of all sheets in an Excel workbook (ECMA-376). Formulas give their stored results. */
 public final class XlsxRows implements RowSource {
-    private static final Pattern LITERALS = Pattern.compile("\"[^\"]*+\"|\\[[^\\]]*+\\]|\\\\.");
-    private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
+    private static final int MAX_COLUMNS = 16_384;
+    private static final int MAX_NUMBER_LENGTH = 400;
 
-    private final ReadableWorkbook workbook;
-    private final Iterator<Sheet> sheets;
-    private Iterator<org.dhatim.fastexcel.reader.Row> rows = Collections.emptyIterator();
+    private final ZipFile zip;
+    private final Limits limits;
+    private final BiConsumer<String, String> warnings;
+    private final Map<String, ZipArchiveEntry> entries = new HashMap<>();
+    private final Deque<Sheet> sheets = new ArrayDeque<>();
+    private final SharedStrings strings;
+    private List<NumberStyle> styles = List.of();
+    private boolean from1904;
+
+    /** Whether the writer left all formulas to be calculated on opening. XlsxWriter then stores 0 as their result. */
+    private boolean uncalculated;
+
+    private @Nullable XlsxPart rows;
     private String sheet = "";
+    private long number;
 
+    private record Sheet(String name, String part, boolean hidden) {}
+
+    /**
+     * Opens a workbook and discards its warnings.
+     *
+     * @deprecated use {@link #XlsxRows(FileChannel, Limits, BiConsumer)}
+     */
+    @Deprecated
     public XlsxRows(Path file, Limits limits) throws IOException {
-        checkSizes(file, limits);
-        workbook = new ReadableWorkbook(file.toFile(), new ReadingOptions(hasStyles(file), true));
-        sheets = workbook.getSheets().iterator();
+        this(FileChannel.open(file), limits, (message, place) -> {});
     }
 
-    /** Minimal workbooks have no styles, and the parser fails if it is asked for cell formats then. */
-    private static boolean hasStyles(Path file) throws IOException {
-        try (ZipFile zip = new ZipFile(file.toFile())) {
-            return zip.stream().anyMatch(part -> part.getName().matches("(?i).*styles[^/]*\\.xml"));
+    /** Opens a workbook and takes over the channel. {@code warnings} receives each message and its sheet or cell. */
+    public XlsxRows(FileChannel file, Limits limits, BiConsumer<String, String> warnings) throws IOException {
+        this.limits = limits;
+        this.warnings = warnings;
+        try {
+            this.zip = ZipFile.builder().setSeekableByteChannel(file).get();
+        } catch (IOException e) {
+            file.close();
+            throw new IOException("a truncated or damaged workbook (expected a ZIP directory at its end)", e);
+        }
+        this.strings = new SharedStrings();
+        try {
+            listParts();
+            readWorkbook();
+        } catch (IOException | XMLStreamException | RuntimeException e) {
+            close();
+            throw damaged(e);
         }
     }
 
-    /** Measures what the parser would hold: a whole part, or for a streamed sheet its longest row. */
-    private static void checkSizes(Path file, Limits limits) throws IOException {
-        byte[] buffer = new byte[1 << 16];
+    /** Checks the declared sizes, which {@link XlsxPart} enforces, so that a bomb is refused before it is expanded. */
+    private void listParts() throws IOException {
         long total = 0;
-        try (ZipFile zip = new ZipFile(file.toFile())) {
-            for (ZipEntry entry : zip.stream()
-                    .filter(part -> !part.getName().contains("/media/"))
-                    .toList()) {
-                boolean streamed = entry.getName().contains("worksheets/");
-                long held = 0;
-                try (InputStream in = zip.getInputStream(entry)) {
-                    for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                        boolean rowEnds =
-                                streamed && new String(buffer, 0, read, StandardCharsets.ISO_8859_1).contains("row>");
-                        held = rowEnds ? 0 : held + read;
-                        total += read;
-                        limits.check(held, total);
-                    }
+        for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+            entries.put(entry.getName().toLowerCase(Locale.ROOT), entry);
+            total = Math.addExact(total, Math.max(0, entry.getSize()));
+            limits.check(0, total);
+        }
+        if (entries.containsKey("xl/workbook.bin")) {
+            throw new IOException("a binary .xlsb workbook (expected .xlsx; save it in that format or as CSV)");
+        }
+    }
+
+    private void readWorkbook() throws IOException, XMLStreamException {
+        String main = entries.containsKey("_rels/.rels") ? relations("").get("officeDocument") : null;
+        main = main == null ? "xl/workbook.xml" : main;
+        Map<String, String> parts = relations(main);
+        XlsxPart book = open(main);
+        for (String name = book.next(""); !name.isEmpty(); name = book.next("")) {
+            if (name.equals("sheet")) {
+                String part = parts.getOrDefault("#" + book.attribute("id"), "");
+                if (part.isEmpty() && !book.attribute("id").isEmpty()) {
+                    throw new IOException("a damaged workbook (no part for sheet " + book.attribute("name") + ")");
                 }
+                sheets.add(new Sheet(
+                        book.attribute("name"), part, book.attribute("state").endsWith("idden")));
+            }
+            from1904 |= name.equals("workbookPr") && isTrue(book.attribute("date1904"));
+            uncalculated |= name.equals("calcPr") && isTrue(book.attribute("fullCalcOnLoad"));
+        }
+        book.finish();
+        String stylePart = parts.getOrDefault("styles", "xl/styles.xml");
+        if (entries.containsKey(stylePart)) {
+            try (XlsxPart part = open(stylePart)) {
+                styles = NumberStyle.read(part);
             }
         }
+        String stringPart = parts.getOrDefault("sharedStrings", "xl/sharedstrings.xml");
+        if (entries.containsKey(stringPart)) {
+            strings.load(open(stringPart), limits);
+        }
+    }
+
+    /** Returns the parts that a part refers to, both by the last word of their type and by {@code #id}. */
+    private Map<String, String> relations(String source) throws IOException, XMLStreamException {
+        String folder = source.substring(0, source.lastIndexOf('/') + 1);
+        Map<String, String> parts = new HashMap<>();
+        try (XlsxPart part = open(folder + "_rels/" + source.substring(folder.length()) + ".rels")) {
+            while (part.find("Relationship", "")) {
+                String target = part.attribute("Target").toLowerCase(Locale.ROOT);
+                String name = target.startsWith("/") ? target.substring(1) : folder + target;
+                name = name.replaceFirst("(?<![^/])([^/]++/\\.)?\\./", "");
+                String type = part.attribute("Type");
+                parts.put(type.substring(type.lastIndexOf('/') + 1), name);
+                parts.put("#" + part.attribute("Id"), name);
+            }
+        }
+        return parts;
+    }
+
+    /** Opens each part at most once, so that the declared sizes bound the work. */
+    private XlsxPart open(String name) throws IOException, XMLStreamException {
+        ZipArchiveEntry entry = entries.remove(name);
+        if (entry == null) {
+            throw new IOException("a damaged workbook (no part " + name + ")");
+        }
+        return new XlsxPart(zip, entry, limits);
+    }
+
+    private static boolean isTrue(String value) {
+        return value.equals("1") || value.equals("true");
     }
 
     @Override
     public @Nullable Row next() throws IOException {
-        while (!rows.hasNext()) {
-            if (!sheets.hasNext()) {
-                return null;
+        try {
+            while (rows == null || !rows.find("row", "sheetData")) {
+                if (rows != null) {
+                    rows.finish();
+                    rows = null;
+                }
+                Sheet next = sheets.poll();
+                if (next == null) {
+                    return null;
+                }
+                sheet = next.name().isEmpty() ? next.part() : next.name();
+                number = 0;
+                if (next.hidden()) {
+                    warnings.accept("a hidden sheet is read like the others", sheet);
+                }
+                // A hidden VBA module is listed as a sheet without a part.
+                rows = next.part().isEmpty() ? null : open(next.part());
             }
-            Sheet next = sheets.next();
-            sheet = next.getName();
-            rows = next.openStream().iterator();
+            return row(rows);
+        } catch (XMLStreamException | RuntimeException e) {
+            throw damaged(e);
         }
-        var row = rows.next();
-        return new Row(sheet, row.getRowNum(), row.stream().map(XlsxRows::value).toList());
     }
 
-    private static JsonNode value(@Nullable Cell cell) {
-        if (cell == null) {
+    private Row row(XlsxPart part) throws IOException, XMLStreamException {
+        number = part.attribute("r").isEmpty() ? number + 1 : Long.parseLong(part.attribute("r"));
+        List<JsonNode> values = new ArrayList<>();
+        long size = 0;
+        int column = -1;
+        while (part.find("c", "row")) {
+            String reference = part.attribute("r");
+            column = reference.isEmpty() ? column + 1 : column(reference);
+            JsonNode value = cell(part, reference.isEmpty() ? Long.toString(number) : reference);
+            if (!value.isNull()) {
+                size += value.asText().length();
+                limits.checkRow(size);
+                values.addAll(Collections.nCopies(Math.max(0, column + 1 - values.size()), NullNode.instance));
+                values.set(column, value);
+            }
+        }
+        part.release();
+        return new Row(sheet, number, values);
+    }
+
+    /** Converts the letters of a reference such as {@code AB12} to an index. */
+    private static int column(String reference) {
+        int column = 0;
+        for (int i = 0; i < reference.length() && Character.isLetter(reference.charAt(i)); i++) {
+            column = 26 * column + Character.toUpperCase(reference.charAt(i)) - 'A' + 1;
+            if (column > MAX_COLUMNS) {
+                throw new IllegalArgumentException("a cell beyond column XFD");
+            }
+        }
+        return column - 1;
+    }
+
+    private JsonNode cell(XlsxPart part, String reference) throws IOException, XMLStreamException {
+        String type = part.attribute("t");
+        int style = part.attribute("s").isEmpty() ? 0 : Integer.parseInt(part.attribute("s"));
+        String value = null;
+        String formula = null;
+        for (String child = part.next("c"); !child.isEmpty(); child = part.next("c")) {
+            switch (child) {
+                case "v" -> value = part.text();
+                case "is" -> value = part.richText();
+                case "f" -> formula = part.text();
+                default -> {}
+            }
+        }
+        boolean empty = value == null || (value.isEmpty() && !type.equals("str") && !type.equals("inlineStr"));
+        if (formula != null && (empty || (uncalculated && "0".equals(value)))) {
+            // pandas writes every text that begins with "=" as such a formula.
+            warnings.accept(
+                    "a formula without a stored result was read as text; to get results, save the workbook in Excel",
+                    sheet + ":" + reference);
+            return TextNode.valueOf("=" + formula);
+        }
+        if (value == null || empty) {
             return NullNode.instance;
         }
-        if (cell.getValue() instanceof Boolean flag) {
-            return BooleanNode.valueOf(flag);
-        }
-        if (cell.getValue() instanceof BigDecimal number) {
-            if (isDate(cell)) {
-                LocalDateTime time = cell.asDate();
-                return TextNode.valueOf(
-                        time.toLocalTime().toNanoOfDay() == 0
-                                ? time.toLocalDate().toString()
-                                : time.toString());
-            }
-            return DecimalNode.valueOf(number);
-        }
-        String text = Objects.toString(cell.getValue(), Objects.toString(cell.getRawValue(), ""));
-        // Excel writes control characters, such as carriage returns, as _x000D_.
-        return TextNode.valueOf(ESCAPE.matcher(text)
-                .replaceAll(code -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16)))));
+        return switch (type) {
+            case "s" -> TextNode.valueOf(strings.get(Integer.parseInt(value.strip())));
+            case "b" -> BooleanNode.valueOf(isTrue(value));
+            case "d" -> TextNode.valueOf(NumberStyle.ofIso(value));
+            case "", "n" -> number(value, style >= 0 && style < styles.size() ? styles.get(style) : NumberStyle.NUMBER);
+            default -> TextNode.valueOf(value);
+        };
     }
 
-    private static boolean isDate(Cell cell) {
-        return LITERALS.matcher(Objects.toString(cell.getDataFormatString(), ""))
-                .replaceAll("")
-                .matches("(?i).*[dy].*");
+    private JsonNode number(String value, NumberStyle style) {
+        try {
+            return value.length() > MAX_NUMBER_LENGTH
+                    ? TextNode.valueOf(value)
+                    : style.value(new BigDecimal(value.strip()), from1904);
+        } catch (NumberFormatException e) {
+            return TextNode.valueOf(value); // such as INF
+        }
+    }
+
+    private IOException damaged(Exception e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException known) {
+                return known;
+            }
+        }
+        String place = sheet.isEmpty() ? "" : "near row " + number + " of sheet " + sheet + ": ";
+        String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        return new IOException("a damaged workbook (" + place + reason + ")", e);
     }
 
     @Override
     public void close() throws IOException {
-        workbook.close();
+        try (zip;
+                strings) {
+            if (rows != null) {
+                rows.close();
+            }
+        }
     }
 }

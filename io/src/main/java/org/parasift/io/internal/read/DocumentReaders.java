@@ -6,11 +6,13 @@ import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Decompression;
 import org.parasift.train.io.EncodedInput;
 import org.parasift.train.io.JsonReader;
 import org.parasift.train.io.LookAhead;
+import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableReader;
 
 /** Selects the reader for a file. */
@@ -25,6 +27,15 @@ public final class DocumentReaders {
      */
     public static DocumentReader open(InputStream raw, String name, ReadOptions options, String blank, boolean pipe)
             throws IOException {
+        return open(raw, new FolderFiles.Source(name, ""), options, blank, pipe);
+    }
+
+    /** Opens a file whose folders may name partition columns. */
+    public static DocumentReader open(
+            InputStream raw, FolderFiles.Source source, ReadOptions options, String blank, boolean pipe)
+            throws IOException {
+        String name = source.name();
+        Partition partition = Partition.of(name, source.folder());
         InputStream content = Decompression.open(raw, name, options.largestRatio());
         LookAhead in = new LookAhead(
                 content,
@@ -39,27 +50,20 @@ public final class DocumentReaders {
         return switch (format) {
             case TEXT, HTML, XML -> new FileArticles(in, name, format, options);
             case MHTML -> new WholeFile(in, name, format, options);
-            case CSV, TSV ->
-                new Records(
-                        new TableReader(in, options.ofRecords(shown, false)).interactive(stalled),
-                        name,
-                        format,
-                        options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
-            case JSONL ->
-                new Records(
-                        new JsonReader(in, options.ofRecords(shown, !options.joined()), blank)
-                                .withBlankTexts(options.emptyRows())
-                                .interactive(stalled),
-                        name,
-                        format,
-                        options);
-            case XLSX, PARQUET ->
-                new Records(
-                        DataReaders.openBinary(in, options.ofRecords(shown, false), options.largestRatio()),
-                        name,
-                        format,
-                        options);
+            case CSV, TSV, JSONL, XLSX, PARQUET -> {
+                RecordOptions how = options.ofRecords(shown, format == Format.JSONL && !options.joined());
+                DataReader reader =
+                        switch (format) {
+                            case CSV, TSV -> new TableReader(in, how).interactive(stalled);
+                            case JSONL ->
+                                new JsonReader(in, how, blank)
+                                        .withBlankTexts(options.emptyRows())
+                                        .interactive(stalled);
+                            default -> DataReaders.openBinary(in, how, options.largestRatio(), partition.columns());
+                        };
+                yield new Records(reader, name, partition, format, options);
+            }
             case WARC -> new WarcDocuments(in, name, options);
         };
     }

@@ -25,7 +25,8 @@ import org.parasift.train.io.Notices;
  * {@code labels.csv} and {@code README} are skipped silently; other skipped files are reported.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
-    private static final Set<String> NO_ARTICLES = Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX");
+    private static final Set<String> NO_ARTICLES =
+            Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX", "_SUCCESS", "_metadata", "_common_metadata");
 
     /** Other upper-case names, such as {@code NATO.md}, are articles. */
     private static final Pattern ABOUT_THE_FOLDER =

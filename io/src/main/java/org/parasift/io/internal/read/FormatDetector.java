@@ -57,9 +57,9 @@ final class FormatDetector {
             "id", "label", "article", "paragraph", "title", "headline", "url", "date", "source", "site", "author");
 
     /** The maximum number of lines above a table's header. */
-    private static final int MOST_TITLES = 5;
+    private static final int MAX_TITLES = 5;
 
-    private static final int LONGEST_NAME = 40;
+    private static final int MAX_NAME_LENGTH = 40;
 
     private FormatDetector() {}
 
@@ -172,7 +172,7 @@ final class FormatDetector {
     /** Detects a table whose first line names a text column, and refuses anything else that looks like a table. */
     private static Optional<Format> table(String start, ReadOptions options) {
         Optional<Format> known = knownTable(start, options);
-        if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header))) {
+        if (known.isEmpty() && headers(start).stream().anyMatch(header -> !isProse(header) && !isSalutation(header))) {
             throw new MalformedDataException(0, "a file that may be a table", "a text; see --from csv and --from text");
         }
         return known;
@@ -181,7 +181,7 @@ final class FormatDetector {
     private static Optional<Format> knownTable(String start, ReadOptions options) {
         Optional<Format> table = knownHeader(start, options, false);
         String rest = start;
-        for (int titles = 0; table.isEmpty() && titles < MOST_TITLES && rest.indexOf('\n') >= 0; titles++) {
+        for (int titles = 0; table.isEmpty() && titles < MAX_TITLES && rest.indexOf('\n') >= 0; titles++) {
             rest = rest.substring(rest.indexOf('\n') + 1).stripLeading();
             table = knownHeader(rest, options, true);
         }
@@ -207,6 +207,11 @@ final class FormatDetector {
         return header.stream().anyMatch(column -> column.startsWith(" "));
     }
 
+    /** "Madam President," is not a header: its only separator ends the line. */
+    private static boolean isSalutation(List<String> header) {
+        return header.size() == 2 && header.get(1).isBlank();
+    }
+
     /** Returns the column names in the first line, for each separator that makes it a header and the next line a row. */
     private static List<List<String>> headers(String start) {
         List<String> lines = start.lines()
@@ -225,7 +230,7 @@ final class FormatDetector {
                                 .matches())
                         || (!isProse(columns)
                                 && columns.stream().map(FormatDetector::plain).anyMatch(TEXT_COLUMNS::contains)
-                                && columns.stream().allMatch(column -> column.length() <= LONGEST_NAME));
+                                && columns.stream().allMatch(column -> column.length() <= MAX_NAME_LENGTH));
                 // A quoted text may continue on the next line.
                 boolean open = lines.get(1).chars().filter(c -> c == '"').count() % 2 == 1;
                 if (names && (values >= columns.size() || (open && !isProse(columns)))) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,12 +37,20 @@ final class Records extends DocumentReader {
     private static final long HELD = Math.min(16L << 20, Runtime.getRuntime().maxMemory() / 32);
 
     private final DataReader reader;
-    private final ArticleRows articles;
+    private ArticleRows articles;
     private final Format format;
     private boolean ended;
 
-    /** The table rows of each unfinished article, by line. */
-    private final Map<String, Map<Long, TableRow>> heldRows = new HashMap<>();
+    /** The start of the id of a record that has none. Partitions have files of the same name, so it has their folders. */
+    private final String idPrefix;
+
+    /** A separate text that follows paragraph rows, as on another sheet. It waits until their articles are returned. */
+    private @Nullable Document waiting;
+
+    /** The table rows of each unfinished article, in file order. */
+    private final Map<String, List<HeldRow>> heldRows = new HashMap<>();
+
+    private record HeldRow(DataRecord record, TableRow row) {}
 
     /** The bytes of those rows. They are handed out in file order, so that interleaved articles can be restored. */
     private final Deque<String> heldSources = new ArrayDeque<>();
@@ -52,17 +60,26 @@ final class Records extends DocumentReader {
     private String lastArticle = "";
 
     /** Wraps a reader of JSON or of a table in the given format. */
-    Records(DataReader reader, String name, Format format, ReadOptions options) {
+    Records(DataReader reader, String name, Partition partition, Format format, ReadOptions options) {
         super(reader, name, options, reader.notices());
         this.reader = reader;
-        this.articles = new ArticleRows(
-                HELD, options.largestRecord(), options.paragraph().isEmpty());
+        this.articles = emptyArticles(options);
         this.format = format;
+        boolean partitioned = format == Format.PARQUET || !partition.columns().isEmpty();
+        this.idPrefix = (partitioned ? partition.folders() : "") + InputFiles.id(name) + ":";
+        if (partitioned && format != Format.PARQUET) {
+            notices.add("partition columns in folder names are copied only to Parquet rows", InputFiles.shown(name));
+        }
+    }
+
+    private static ArticleRows emptyArticles(ReadOptions options) {
+        return new ArticleRows(
+                HELD, options.largestRecord(), options.paragraph().isEmpty());
     }
 
     @Override
     public @Nullable Document next() throws IOException {
-        while (!ended && !articles.isFull() && heldBytes <= 2 * HELD + options.largestRecord()) {
+        while (waiting == null && !ended && !articles.isFull() && heldBytes <= 2 * HELD + options.largestRecord()) {
             DataRecord record = reader.next();
             if (record == null) {
                 ended = true;
@@ -70,17 +87,28 @@ final class Records extends DocumentReader {
                 articles.add(record);
                 hold(record);
             } else {
-                return text(record);
+                waiting = text(record);
             }
         }
         ArticleRows.Rows rows = articles.remove();
-        return rows == null ? null : article(rows);
+        if (rows != null) {
+            return article(rows);
+        }
+        if (position > 0) {
+            articles = emptyArticles(options);
+            position = 0;
+            lastArticle = "";
+        }
+        Document next = waiting;
+        waiting = null;
+        return next;
     }
 
     private void hold(DataRecord record) {
         lastArticle = record.text(Field.ARTICLE).isBlank() ? lastArticle : record.text(Field.ARTICLE);
         reader.row().ifPresent(row -> {
-            heldRows.computeIfAbsent(lastArticle, key -> new LinkedHashMap<>()).put(record.line(), row.at(position++));
+            heldRows.computeIfAbsent(lastArticle, key -> new ArrayList<>())
+                    .add(new HeldRow(record, row.at(position++)));
             heldSources.add(row.source());
             heldBytes += row.size();
         });
@@ -88,8 +116,8 @@ final class Records extends DocumentReader {
 
     private Document text(DataRecord record) {
         List<TableRow> rows = reader.row().stream().toList();
-        String id = record.value(Field.ID).orElse(InputFiles.id(name) + ":" + record.number());
-        String where = where(record.line());
+        String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
+        String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {
             return new Document.Failed(id, where + ": " + record.wrong(), record.source(), rows);
         }
@@ -130,14 +158,15 @@ final class Records extends DocumentReader {
     }
 
     private Document article(ArticleRows.Rows rows) {
-        String id = rows.article().isEmpty() ? InputFiles.id(name) + ":" + rows.line() : rows.article();
-        Map<Long, TableRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), Map.of());
+        String id = rows.article().isEmpty() ? idPrefix + rows.line() : rows.article();
+        List<HeldRow> own = Objects.requireNonNullElse(heldRows.remove(rows.article()), List.of());
         List<TableRow> table = new ArrayList<>();
-        for (TableRow row : own.values()) {
-            heldBytes -= row.size();
-            table.add(row.withSource(heldSources.remove()));
+        for (HeldRow held : own) {
+            heldBytes -= held.row().size();
+            table.add(held.row().withSource(heldSources.remove()));
         }
-        Map<Long, Integer> indices = new HashMap<>();
+        // Line numbers repeat across sheets, and one JSON line may hold a whole table.
+        IdentityHashMap<DataRecord, Integer> indices = new IdentityHashMap<>();
         List<String> paragraphs = new ArrayList<>();
         try {
             for (DataRecord row : rows.records()) {
@@ -147,7 +176,7 @@ final class Records extends DocumentReader {
                         notices.skip("a paragraph without text", "", where(row.line()));
                     }
                 } else {
-                    indices.put(row.line(), paragraphs.size());
+                    indices.put(row, paragraphs.size());
                     paragraphs.add(text);
                 }
             }
@@ -159,8 +188,8 @@ final class Records extends DocumentReader {
                     "",
                     table);
         }
-        List<Integer> order = own.keySet().stream()
-                .map(line -> indices.getOrDefault(line, -1))
+        List<Integer> order = own.stream()
+                .map(held -> indices.getOrDefault(held.record(), -1))
                 .toList();
         return paragraphs.isEmpty() && !options.emptyRows()
                 ? new Document.Failed(

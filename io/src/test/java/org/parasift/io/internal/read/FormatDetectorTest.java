@@ -46,6 +46,7 @@ class FormatDetectorTest {
                 "a.txt => id, text, label␊1, The talks, spam => CSV",
                 "a.txt => Text, photos and video␊Tehran, Muscat => TEXT",
                 "a.txt => Tehran, Muscat, Baku␊The talks go on, he said, in Oman. => TEXT",
+                "a.txt => Madam President,␊␊Tonight, 1,200 soldiers hold the river. => TEXT",
                 "a.txt => Export of Monday␊␊id,text␊1,The talks go on. => CSV",
                 "a.txt => The talks go on.␊Text, photos␊Tehran, Muscat => TEXT",
                 "a.json => id,text␊1,The talks go on. => CSV",

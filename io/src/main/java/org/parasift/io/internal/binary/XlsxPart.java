@@ -1,0 +1,119 @@
+package org.parasift.io.internal.binary;
+
+import com.fasterxml.aalto.stax.InputFactoryImpl;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * Streams the elements of one XML part of a workbook. Namespaces are ignored, so that Transitional and Strict OOXML are
+ * read alike. The parser never loads a DTD or an external entity.
+ */
+final class XlsxPart extends CheckedInputStream {
+    private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
+
+    private final ZipArchiveEntry entry;
+    private final RowSource.Limits limits;
+    private final XMLStreamReader xml;
+    private long count;
+    private long released;
+
+    XlsxPart(ZipFile zip, ZipArchiveEntry entry, RowSource.Limits limits) throws IOException, XMLStreamException {
+        super(zip.getInputStream(entry), new CRC32());
+        this.entry = entry;
+        this.limits = limits;
+        XMLInputFactory factory = new InputFactoryImpl();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        this.xml = factory.createXMLStreamReader((InputStream) this);
+    }
+
+    /** Advances to the next start tag and returns its name, or an empty string at the end tag of {@code parent}. */
+    String next(String parent) throws XMLStreamException {
+        while (xml.hasNext()) {
+            int event = xml.next();
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                return xml.getLocalName();
+            }
+            if (event == XMLStreamConstants.END_ELEMENT && xml.getLocalName().equals(parent)) {
+                break;
+            }
+        }
+        return "";
+    }
+
+    /** Advances to the next element with this name inside {@code parent}, which is empty for the whole part. */
+    boolean find(String name, String parent) throws XMLStreamException {
+        String found;
+        do {
+            found = next(parent);
+        } while (!found.isEmpty() && !found.equals(name));
+        return !found.isEmpty();
+    }
+
+    /** Returns an attribute of the current element, or an empty string. */
+    String attribute(String name) {
+        return Objects.requireNonNullElse(xml.getAttributeValue(null, name), "");
+    }
+
+    /** Reads the text of the current element. Excel writes control characters as in {@code _x000D_}. */
+    String text() throws XMLStreamException {
+        String text = xml.getElementText();
+        return text.contains("_x")
+                ? ESCAPE.matcher(text)
+                        .replaceAll(code ->
+                                Matcher.quoteReplacement(Character.toString(Integer.parseInt(code.group(1), 16))))
+                : text;
+    }
+
+    /** Joins the formatted runs of the current string element, without their phonetic readings. */
+    String richText() throws XMLStreamException {
+        String element = xml.getLocalName();
+        StringBuilder text = new StringBuilder();
+        for (String child = next(element); !child.isEmpty(); child = next(element)) {
+            if (child.equals("t")) {
+                text.append(text());
+            } else if (child.equals("rPh")) {
+                find("", child);
+            }
+        }
+        return text.toString();
+    }
+
+    /** Declares that nothing read so far is held in memory, so that it no longer counts toward the row limit. */
+    void release() {
+        released = count;
+    }
+
+    /** Skips the rest of the part, verifies its checksum and closes it. */
+    void finish() throws IOException {
+        released = Long.MAX_VALUE;
+        transferTo(OutputStream.nullOutputStream());
+        close();
+        if (getChecksum().getValue() != entry.getCrc()) {
+            throw new IOException("a damaged workbook (wrong checksum of " + entry.getName() + ")");
+        }
+    }
+
+    @Override
+    public int read(byte[] into, int from, int length) throws IOException {
+        int read = super.read(into, from, length);
+        count += Math.max(0, read);
+        if (count > entry.getSize()) {
+            throw new IOException("a damaged workbook (" + entry.getName() + " is larger than declared)");
+        }
+        limits.checkRow(count - released);
+        return read;
+    }
+}

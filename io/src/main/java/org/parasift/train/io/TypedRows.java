@@ -1,0 +1,189 @@
+package org.parasift.train.io;
+
+import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.ByteArrayInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.binary.ParquetRows;
+import org.parasift.io.internal.binary.RowSource;
+import org.parasift.io.internal.binary.RowSource.Row;
+import org.parasift.io.internal.binary.TemporaryFile;
+import org.parasift.io.internal.binary.XlsxRows;
+
+/**
+ * The rows of a workbook or Parquet file, as cells or as JSON Lines. Both formats need random access, so the stream is
+ * copied to a temporary file.
+ */
+final class TypedRows implements Closeable {
+    /** Files and rows of this size are decoded whatever the limits. */
+    private static final long SMALL = 16L << 20;
+
+    /** The fast writer prints doubles identically on every JDK. */
+    private static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .build();
+
+    final Notices notices = new Notices();
+    private final FileChannel copy;
+    private final RowSource source;
+    private final Map<String, @Nullable String> partition;
+
+    /** The column names of a Parquet file; empty for a workbook. */
+    private final List<String> schema = new ArrayList<>();
+
+    /** Opens a file. Each Parquet row gets the {@code partition} values for which it has no column. */
+    TypedRows(LookAhead in, RecordOptions options, int ratio, Map<String, @Nullable String> partition)
+            throws IOException {
+        this.partition = new LinkedHashMap<>(partition);
+        this.copy = TemporaryFile.open();
+        try (in) {
+            long size = in.transferTo(Channels.newOutputStream(copy));
+            // A page holds many records, and DuckDB writes pages of 100 MB, so pages are limited by the heap.
+            var limits = new RowSource.Limits(
+                    Math.max(options.largest(), Runtime.getRuntime().maxMemory() / 2),
+                    Math.max(SMALL, size * ratio),
+                    Math.max(SMALL, options.largest()));
+            if (!EncodedInput.begins(in.head(), 'P', 'A', 'R', '1')) {
+                source = new XlsxRows(copy, limits, (text, place) -> notices.add(text, options.name() + ":" + place));
+            } else {
+                source = new ParquetRows(copy, limits);
+                schema.addAll(cells(Objects.requireNonNull(source.next())));
+                schema.forEach(this.partition::remove);
+                schema.addAll(this.partition.keySet());
+            }
+        } catch (IOException | RuntimeException e) {
+            copy.close();
+            throw damaged(e);
+        }
+    }
+
+    List<String> schema() {
+        return schema;
+    }
+
+    /** Returns whether the text lies in a struct or list, which only the JSON reader can select. */
+    boolean hasNestedText(FieldNames fields) {
+        List<List<String>> paths = source instanceof ParquetRows parquet ? parquet.nestedPaths() : List.of();
+        int column = paths.isEmpty() ? -1 : fields.find(Field.TEXT, schema);
+        if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(schema.get(column)))) {
+            return true;
+        }
+        return (column < 0 || !fields.isTextName(schema.get(column)))
+                && paths.stream()
+                        .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")
+                                || path.stream().anyMatch(fields::isTextName));
+    }
+
+    /** Returns the next row, or null at the end. */
+    @Nullable
+    Row next() throws IOException {
+        try {
+            Row row = source.next();
+            if (row == null
+                    || partition.isEmpty()
+                    || schema.isEmpty()
+                    || row.values().isEmpty()) {
+                return row;
+            }
+            List<JsonNode> values = new ArrayList<>(row.values());
+            partition.values().forEach(value -> values.add(value == null ? JSON.nullNode() : JSON.valueToTree(value)));
+            return new Row(row.sheet(), row.number(), values);
+        } catch (RuntimeException e) {
+            throw damaged(e);
+        }
+    }
+
+    /** Returns the values of a row as a delimited table would have them. */
+    static List<String> cells(Row row) throws IOException {
+        List<String> cells = new ArrayList<>();
+        for (JsonNode value : row.values()) {
+            boolean json =
+                    value.isContainerNode() || (value.isFloatingPointNumber() && Double.isFinite(value.asDouble()));
+            cells.add(value.isNull() ? "" : json ? literal(value) : value.asText());
+        }
+        return cells;
+    }
+
+    static String literal(JsonNode value) throws IOException {
+        return JSON.writeValueAsString(value);
+    }
+
+    /** Returns the remaining Parquet rows as JSON Lines in UTF-8. Closing the stream closes the file. */
+    InputStream jsonLines(long largest) {
+        return new InputStream() {
+            private InputStream line = InputStream.nullInputStream();
+
+            @Override
+            public int read() throws IOException {
+                return fill() ? line.read() : -1;
+            }
+
+            @Override
+            public int read(byte[] into, int from, int length) throws IOException {
+                return fill() ? line.read(into, from, length) : -1;
+            }
+
+            private boolean fill() throws IOException {
+                Row row = line.available() > 0 ? null : next();
+                if (row != null) {
+                    if (row.values().isEmpty()) {
+                        throw new MalformedDataException(row.number(), RecordOptions.tooLarge(largest));
+                    }
+                    ObjectNode object = JSON.createObjectNode();
+                    for (int i = 0; i < schema.size(); i++) {
+                        object.set(schema.get(i), mapAsObject(row.values().get(i)));
+                    }
+                    line = new ByteArrayInputStream((literal(object) + "\n").getBytes(StandardCharsets.UTF_8));
+                }
+                return line.available() > 0;
+            }
+
+            @Override
+            public void close() throws IOException {
+                TypedRows.this.close();
+            }
+        };
+    }
+
+    /** Converts a map with string keys, which is stored as a list of pairs, so that a text in it can be selected. */
+    private static JsonNode mapAsObject(JsonNode value) {
+        ObjectNode object = JSON.createObjectNode();
+        for (JsonNode pair : value) {
+            if (pair.size() == 2 && pair.path("key").isTextual() && pair.has("value")) {
+                object.set(pair.get("key").asText(), pair.get("value"));
+            }
+        }
+        return value.isArray() && !value.isEmpty() && object.size() == value.size() ? object : value;
+    }
+
+    /** The libraries report malformed files with many kinds of unchecked exception. */
+    private static IOException damaged(Exception e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException known) {
+                return known;
+            }
+        }
+        return new IOException("a damaged file (" + e.getMessage() + ")", e);
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (copy) {
+            source.close();
+        }
+    }
+}

@@ -1,0 +1,208 @@
+package org.parasift.io;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataReaders;
+import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.RecordOptions;
+
+/** The same records give the same results as CSV, JSONL, xlsx and Parquet. */
+class SameRecordsTest {
+    private static final List<String> WORDS =
+            List.of("talks", "Malmö", "\"truce\"", "1,200", "a;b", "R&D", "x|y", "停火", "🕊", "it's", "None", "=", "\\");
+    private static final List<String> TEXT_NAMES =
+            List.of("text", "Body", "full_text", "post_content", "body.text", "text.value", "data.content");
+    private static final List<List<List<String>>> TITLES = List.of(
+            List.of(),
+            List.of(List.of("Scraped news content")),
+            List.of(List.of(""), List.of("Export of Monday"), List.of("")));
+
+    private Random random = new Random(0);
+
+    @Test
+    void wholeTexts() throws IOException {
+        for (int seed = 0; seed < 60; seed++) {
+            random = new Random(seed);
+            boolean ids = random.nextBoolean();
+            List<List<String>> table = new ArrayList<>();
+            table.add(List.of(ids ? pick(List.of("id", "Doc ID")) : "note", pick(TEXT_NAMES), "title"));
+            List<String> expected = new ArrayList<>();
+            for (int row = 1, rows = 1 + random.nextInt(40); row <= rows; row++) {
+                List<String> paragraphs = paragraphs();
+                String id = random.nextInt(5) == 0 ? "" : "00" + row;
+                String title = sentence();
+                table.add(List.of(id, stored(paragraphs), title));
+                expected.add((ids && !id.isEmpty() ? id : "in:" + row) + "/" + title + paragraphs);
+            }
+            check(seed, table, ReadOptions.DEFAULT, expected);
+        }
+    }
+
+    @Test
+    void paragraphRowsInAnyOrder() throws IOException {
+        for (int seed = 0; seed < 60; seed++) {
+            random = new Random(seed);
+            List<List<String>> table = new ArrayList<>();
+            Map<String, List<String>> articles = new LinkedHashMap<>();
+            for (int article = random.nextInt(8); article >= 0; article--) {
+                List<String> paragraphs = paragraphs();
+                articles.put("a" + article, paragraphs);
+                for (int i = 0; i < paragraphs.size(); i++) {
+                    table.add(List.of("a" + article, Integer.toString(i), paragraphs.get(i)));
+                }
+            }
+            Collections.shuffle(table, random);
+            List<String> expected = table.stream()
+                    .map(row -> row.get(0))
+                    .distinct()
+                    .map(id -> id + "/" + articles.get(id))
+                    .toList();
+            table.add(0, List.of("article", "paragraph", pick(TEXT_NAMES)));
+            check(seed, table, ReadOptions.DEFAULT.withJoined(true), expected);
+        }
+    }
+
+    @Test
+    void aSnippetIsReported() throws IOException {
+        String story = "The envoys met on Monday. ".repeat(20);
+        for (String text : List.of("The envoys met on…", "The envoys met.", story)) {
+            List<List<String>> table = List.of(List.of("text", "full_text"), List.of(text, story));
+            for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
+                try (Documents documents = open(file, ReadOptions.DEFAULT)) {
+                    assertThat(describe(documents)).containsExactly("in:1/[" + text.strip() + "]");
+                    assertThat(documents.notices().lines())
+                            .as(file.getKey())
+                            .hasSize(text.equals(story) ? 0 : 1)
+                            .allMatch(line -> line.contains("--text-column 'full_text'"));
+                }
+            }
+        }
+    }
+
+    @Test
+    void onlyAcceptedProdigyLabelsCount() throws IOException {
+        List<List<String>> table = List.of(
+                List.of("text", "label", "answer"),
+                List.of("One.", "spam", "accept"),
+                List.of("Two.", "spam", "reject"),
+                List.of("Three.", "spam", "ignore"));
+        FieldNames fields = new FieldNames(Map.of(Field.TEXT, "text", Field.LABEL, "label"));
+        RecordOptions options = new RecordOptions("in", fields, Optional.empty(), false, 1 << 20);
+        for (byte[] file : files(table, List.of()).values()) {
+            try (DataReader reader = DataReaders.open(new ByteArrayInputStream(file), options, Optional.empty())) {
+                List<String> labels = new ArrayList<>();
+                for (DataRecord record = reader.next(); record != null; record = reader.next()) {
+                    labels.add(record.text(Field.LABEL));
+                }
+                assertThat(labels).containsExactly("spam", "", "");
+                assertThat(reader.notices().lines()).hasSize(2).allMatch(line -> line.contains("Prodigy"));
+            }
+        }
+    }
+
+    @Test
+    void partitionFoldersBecomeColumnsAndPartOfTheId(@TempDir Path root) throws IOException {
+        for (String folder : List.of("title=A%2Fb+c", "title=__HIVE_DEFAULT_PARTITION__")) {
+            Files.write(
+                    Files.createDirectory(root.resolve(folder)).resolve("part-0.parquet"),
+                    TableFiles.parquet(List.of(List.of("text"), List.of("One."))));
+        }
+        Files.createFile(root.resolve("_SUCCESS"));
+        String first = "title=A%2Fb+c/part-0:1/A/b+c[One.]";
+        try (Documents all = ArticleIO.open(root);
+                Documents one = ArticleIO.open(root.resolve("title=A%2Fb+c/part-0.parquet"))) {
+            assertThat(describe(all)).containsExactly(first, "title=__HIVE_DEFAULT_PARTITION__/part-0:1/[One.]");
+            assertThat(describe(one)).containsExactly(first);
+        }
+    }
+
+    private void check(int seed, List<List<String>> table, ReadOptions options, List<String> expected)
+            throws IOException {
+        for (Map.Entry<String, byte[]> file : files(table, pick(TITLES)).entrySet()) {
+            try (Documents documents = open(file, options)) {
+                assertThat(describe(documents))
+                        .as("seed %d, %s, columns %s", seed, file.getKey(), table.get(0))
+                        .isEqualTo(expected);
+                assertThat(documents.notices().skipped()).isEmpty();
+            }
+        }
+    }
+
+    /** Splits the table in two: the workbook gets two sheets, and the CSV file a repeated header. */
+    private Map<String, byte[]> files(List<List<String>> table, List<List<String>> title) throws IOException {
+        int cut = 1 + random.nextInt(table.size());
+        List<List<String>> first = new ArrayList<>(title);
+        first.addAll(table.subList(0, cut));
+        List<List<String>> second = new ArrayList<>(table.subList(cut, table.size()));
+        second.add(0, table.get(0));
+        List<List<String>> both = new ArrayList<>(first);
+        both.addAll(table.size() > 4 ? second : second.subList(1, second.size()));
+        return Map.of(
+                "in.csv", TableFiles.csv(both),
+                "in.jsonl", TableFiles.jsonLines(table),
+                "in.xlsx", TableFiles.xlsx(List.of(first, second)),
+                "in.parquet", TableFiles.parquet(table));
+    }
+
+    private static Documents open(Map.Entry<String, byte[]> file, ReadOptions options) throws IOException {
+        return ArticleIO.open(new ByteArrayInputStream(file.getValue()), file.getKey(), options);
+    }
+
+    private static List<String> describe(Documents documents) {
+        List<String> described = new ArrayList<>();
+        documents.forEachRemaining(document -> described.add(
+                document instanceof Document.Text text
+                        ? text.id() + "/" + text.title()
+                                + text.article().paragraphs().stream()
+                                        .map(text.article()::text)
+                                        .toList()
+                        : document.toString()));
+        return described;
+    }
+
+    /** Stores paragraphs as lines, as a JSON list or as JSON blocks. */
+    private String stored(List<String> paragraphs) {
+        String part = pick(List.of("", "%", "{\"type\": \"text\", \"content\": %}"));
+        return part.isEmpty()
+                ? String.join("\n", paragraphs)
+                : paragraphs.stream()
+                        .map(text -> part.replace("%", JsonObject.quote(text)))
+                        .toList()
+                        .toString();
+    }
+
+    private List<String> paragraphs() {
+        List<String> paragraphs = new ArrayList<>();
+        for (int i = random.nextInt(4); i >= 0; i--) {
+            paragraphs.add(sentence());
+        }
+        return paragraphs;
+    }
+
+    private String sentence() {
+        return pick(WORDS) + " " + pick(WORDS) + " " + pick(WORDS) + ".";
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}
