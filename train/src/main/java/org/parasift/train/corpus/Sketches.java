@@ -15,7 +15,8 @@ import org.parasift.text.Article;
  * MinHash sketches of a model's training articles, stored in its manifest so that evaluations can exclude them.
  *
  * <p>A sketch is the {@value #SIZE} smallest shingle hashes of an article; the text cannot be reconstructed from it.
- * Two articles are near-duplicates if they share half of the hashes that both sketches cover. {@link #toString} writes
+ * Two articles are near-duplicates if they share half of the hashes that both sketches cover. A text of one short
+ * paragraph matches only texts that are nearly the same as a whole. {@link #toString} writes
  * one line per article, and {@link #parse} reads them back.
  */
 public final class Sketches {
@@ -23,6 +24,9 @@ public final class Sketches {
 
     /** The minimum number of shared 32-bit hashes that rules out chance. Shorter sketches must match entirely. */
     private static final int ENOUGH = 4;
+
+    /** A sketch that reaches beyond this quarter of the hash range has fewer than about 64 shingles. */
+    private static final int SNIPPET = 1 << 30;
 
     private final SortedMap<String, int[]> sketches;
 
@@ -76,20 +80,25 @@ public final class Sketches {
     }
 
     /** A full sketch covers the hashes up to its last one only, so greater ones of the other sketch are not compared. */
-    private static boolean same(int[] a, int[] b) {
+    private static boolean same(int[] a, int[] known) {
+        if (Math.min(a.length, known.length) < ENOUGH) {
+            return Arrays.equals(a, known);
+        }
         int i = 0;
         int j = 0;
         int common = 0;
-        while (i < a.length && j < b.length) {
-            int order = Integer.compareUnsigned(a[i], b[j]);
+        while (i < a.length && j < known.length) {
+            int order = Integer.compareUnsigned(a[i], known[j]);
             common += order == 0 ? 1 : 0;
             i += order <= 0 ? 1 : 0;
             j += order >= 0 ? 1 : 0;
         }
-        int comparedA = j == b.length && b.length < SIZE ? a.length : i;
-        int comparedB = i == a.length && a.length < SIZE ? b.length : j;
-        int smaller = Math.min(comparedA, comparedB);
-        return smaller > 0 && 2 * common >= smaller && common >= Math.min(ENOUGH, Math.min(a.length, b.length));
+        int comparedA = j == known.length && known.length < SIZE ? a.length : i;
+        int comparedB = i == a.length && a.length < SIZE ? known.length : j;
+        // A line or paragraph may be boilerplate, so an article that merely contains it is no copy.
+        boolean snippet = known.length < SIZE || Integer.compareUnsigned(known[SIZE - 1], SNIPPET) > 0;
+        return common >= ENOUGH
+                && (snippet ? 4 * common >= 3 * Math.max(comparedA, comparedB) : 2 * common >= Math.min(comparedA, comparedB));
     }
 
     /** Parses the output of {@link #toString}. Throws {@link IllegalArgumentException} for a malformed line. */
