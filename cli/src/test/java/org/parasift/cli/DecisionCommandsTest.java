@@ -100,19 +100,23 @@ class DecisionCommandsTest {
         Path tuned = root.resolve("supported.psm");
         Run run = Run.in(root, "", "tune", fresh(31), "-m", model, "--min-kept", "0.9", "-o", tuned);
         assertThat(run.code()).as(run.out()).isZero();
-        assertThat(run.out()).contains("(by article)", "the target is met with 95% confidence");
+        assertThat(run.out())
+                .contains(
+                        "mean on-topic recall per article is at least 90.00% with 95% confidence",
+                        "result    supported");
         assertThat(Run.in(root, "", "inspect", tuned).out())
                 .contains("policy.goal = at least 90 % of the rows", "policy.supported = yes", "31 articles");
     }
 
     /** Three articles show next to nothing, but the built-in model has kept 99 % on sites it had not seen. */
     @Test
-    void theThresholdsOfAModelStayWhereItsOwnScoresCarryThePromise() throws IOException {
+    void aModelWhoseOwnScoresMeetTheTargetKeepsItsThresholdsWithoutAGuarantee() throws IOException {
         Path tuned = root.resolve("own.psm");
         Run run =
                 Run.in(root, "", "tune", fresh(3), "-m", "built-in", "--any-subject", "--min-kept", "0.7", "-o", tuned);
         assertThat(run.code()).as(run.err()).isZero();
-        assertThat(run.out()).contains("thresholds unchanged");
+        assertThat(run.out()).contains("thresholds unchanged, no guarantee").doesNotContain("95% confidence");
+        assertThat(ModelFile.read(tuned).manifest()).containsEntry("policy.supported", "no");
         assertThat(ModelFile.read(tuned).policy())
                 .isEqualTo(ParagraphClassifier.builtIn().model().policy());
     }

@@ -62,7 +62,7 @@ public final class TuningText {
             table.add(List.of(METRICS.get(i), old.isEmpty() ? "-" : old.get(i), now.get(i)));
         }
         ScoreTable.table(text, table);
-        text.append("\nbound     " + bound(tuning, own) + "\nresult    " + result(tuning, own, known) + "\n");
+        text.append("\n" + bound(tuning, known) + "\nresult    " + result(tuning, own, known) + "\n");
         evaluation.decided().map(Evaluation.Decided::counts).ifPresent(before -> {
             text.append(warning("on-topic recall", before.kept(), after.kept()));
             text.append(warning("spam recall", before.recall(), after.recall()));
@@ -133,21 +133,24 @@ public final class TuningText {
                 : "warning   " + metric + " falls from " + percent(before) + " to " + percent(after) + "\n";
     }
 
-    private static String bound(Tuning tuning, boolean own) {
+    /** States the guarantee, if there is one. Everything else is an estimate. */
+    private static String bound(Tuning tuning, boolean known) {
         if (tuning.goal() instanceof Tuning.LeastCost cost) {
             Decisions rows = tuning.decisions();
             return String.format(
                     Locale.ROOT,
-                    "cost per row %.4f, at most %.4f with 95%% confidence; dropping nothing costs %.4f",
+                    "estimate  cost per row %.4f; dropping nothing costs %.4f",
                     tuning.value(),
-                    tuning.bound(),
                     cost.fn() * rows.spam() / (rows.spam() + rows.rest()));
         }
-        return (tuning.goal() instanceof Tuning.MinKept ? "on-topic recall" : "spam precision") + " is at least "
-                + percent(tuning.bound())
-                + (own
-                        ? " on 19 of 20 sites, according to the model's cross-validation"
-                        : " with 95% confidence (by " + tuning.units().name() + ")");
+        double target = tuning.goal() instanceof Tuning.MinKept kept
+                ? kept.share()
+                : ((Tuning.MinPrecision) tuning.goal()).share();
+        return tuning.supported() && !known
+                ? "bound     " + tuning.boundedMetric() + " is at least " + percent(target) + " with 95% confidence"
+                        + "\nestimate  the figures in the table, which count all rows together"
+                : "estimate  all figures; the approximate lower bound on the " + tuning.boundedMetric() + " is "
+                        + percent(tuning.bound());
     }
 
     private static String result(Tuning tuning, boolean own, boolean known) {
@@ -157,16 +160,17 @@ public final class TuningText {
         Tuning.Units units = tuning.units();
         String available = Figures.count(units.all(), units.name());
         if (own) {
-            return "thresholds unchanged: too little data (" + available + "), but the model already meets the target";
+            return "thresholds unchanged, no guarantee: too little data (" + available
+                    + "), but the model's cross-validation estimates that it meets the target";
         }
         if (tuning.goal() instanceof Tuning.LeastCost) {
             return tuning.supported()
-                    ? "supported: cheaper than dropping nothing in cross-validation"
+                    ? "supported: cheaper than dropping nothing in cross-validation (an estimate, not a guarantee)"
                     : "NOT SUPPORTED: not significantly cheaper than dropping nothing on " + available
                             + (units.all() < FEW ? " (at least " + FEW + " are needed)" : "");
         }
         if (tuning.supported()) {
-            return "supported: the target is met with 95% confidence";
+            return "supported: the mean per " + units.name() + " meets the target with 95% confidence";
         }
         return "NOT SUPPORTED: "
                 + (units.needed() > units.all()

@@ -98,7 +98,9 @@ public final class Sketches {
         // A line or paragraph may be boilerplate, so an article that merely contains it is no copy.
         boolean snippet = known.length < SIZE || Integer.compareUnsigned(known[SIZE - 1], SNIPPET) > 0;
         return common >= ENOUGH
-                && (snippet ? 4 * common >= 3 * Math.max(comparedA, comparedB) : 2 * common >= Math.min(comparedA, comparedB));
+                && (snippet
+                        ? 4 * common >= 3 * Math.max(comparedA, comparedB)
+                        : 2 * common >= Math.min(comparedA, comparedB));
     }
 
     /** Parses the output of {@link #toString}. Throws {@link IllegalArgumentException} for a malformed line. */

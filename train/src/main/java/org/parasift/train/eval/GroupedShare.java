@@ -1,20 +1,19 @@
 package org.parasift.train.eval;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
- * A lower confidence bound for a proportion of rows that are sampled in groups, such as paragraphs in articles.
+ * A lower confidence bound for the mean of a proportion over groups, such as the mean recall per article. It holds for any
+ * distribution if the groups are independent draws from it.
  *
- * <p>All rows of a group may fail together, so binomial bounds are too high. Instead, each group is a bet against the
- * hypothesis that the proportion is at most {@code s}: it multiplies a stake by {@code 1 + part * (hits - s * rows) / (s *
- * scale)}. Under the hypothesis, the stake grows twentyfold with probability at most 5% (Waudby-Smith and Ramdas, Estimating
- * means of bounded random variables by betting, 2024). Most of the stake is bet in full, which is best when errors are rare;
- * the smaller bets survive groups that fail entirely. Single rows get the exact binomial bound.
+ * <p>Each group's proportion {@code x} is a bet against the hypothesis that the mean is at most {@code s}: it multiplies a
+ * stake by {@code 1 + part * (x - s) / s}. Because {@code x} is never negative, the stake grows twentyfold with probability
+ * at most 5% under the hypothesis (Waudby-Smith and Ramdas, Estimating means of bounded random variables by betting, 2024).
+ * Most of the stake is bet in full, which is best when errors are rare; the smaller bets survive groups that fail entirely.
  *
- * <p>The proof requires {@code scale} to be the largest possible group, which no sample reveals; and the largest observed
- * group lets one long article double the data needed. The scale is therefore the mean group size weighted by squared size:
- * the expected size of a failing group if the risk grows with the square of the size. This is exact for equal sizes, and
- * {@code GroupedShareTest} simulates unequal ones. Weighting by size alone (Kish) fails that simulation.
+ * <p>The proportion over all rows has no such bound: a sample can miss rare groups that are large enough to outweigh it. As a
+ * precaution, the bet must also succeed with each group weighted by its size. This only lowers the bound, so it stays valid.
  */
 final class GroupedShare {
     /** The part of each stake that is bet, and the stakes, which sum to 1. */
@@ -22,96 +21,86 @@ final class GroupedShare {
 
     private static final double[] STAKE = {0.8, 0.1, 0.1};
 
-    private final double[] hits;
-    private final double[] rows;
-    private final double scale;
+    private final double[] proportions;
+
+    /** Each group's size relative to the mean size weighted by squared size, so that one long article does not dominate. */
+    private final double[] weights;
+
+    private final int groups;
+    private final boolean single;
     private final double confidence;
 
-    /** Whether each group is one row that hits or misses. */
-    private final boolean single;
-
     /**
-     * Creates a bound, ignoring empty groups.
+     * Creates a bound over the groups that are not empty.
      *
-     * @param hits the successes in each group, which may be fractional
+     * @param hits the successes in each group
      * @param rows the rows in each group
+     * @param single whether the data consists of standalone rows, which get the exact binomial bound
      */
-    GroupedShare(double[] hits, double[] rows, double confidence) {
-        this.hits = hits;
-        this.rows = rows;
-        this.scale = scale(rows);
+    GroupedShare(double[] hits, double[] rows, boolean single, double confidence) {
+        this.proportions = IntStream.range(0, rows.length)
+                .filter(group -> rows[group] > 0)
+                .mapToDouble(group -> Math.max(0, hits[group] / rows[group]))
+                .toArray();
+        double scale = Arrays.stream(rows).map(size -> size * size * size).sum()
+                / Arrays.stream(rows).map(size -> size * size).sum();
+        this.weights = Arrays.stream(rows)
+                .filter(size -> size > 0)
+                .map(size -> size / scale)
+                .toArray();
+        this.groups = rows.length;
+        this.single = single;
         this.confidence = confidence;
-        this.single = scale <= 1 && Arrays.stream(hits).allMatch(hit -> hit == Math.rint(hit));
-    }
-
-    private static double scale(double[] rows) {
-        double squares = 0;
-        double cubes = 0;
-        for (double size : rows) {
-            squares += size * size;
-            cubes += size * size * size;
-        }
-        return squares == 0 ? 1 : cubes / squares;
-    }
-
-    /** Approximates how far the bound lies below the observed proportion if errors are rare. */
-    double margin() {
-        return -Math.log(1 - confidence) * scale / Arrays.stream(rows).sum();
     }
 
     /** Returns whether the lower bound is at least {@code share}. */
     boolean isAtLeast(double share) {
-        return single ? lower() >= share : stake(share) >= 1 / (1 - confidence);
-    }
-
-    /** Returns whether groups of these sizes could reach this bound if they had no errors. */
-    boolean couldShow(double share) {
-        return new GroupedShare(rows, rows, confidence).isAtLeast(share);
+        return single ? lower() >= share : Math.min(stake(share, false), stake(share, true)) >= 1 / (1 - confidence);
     }
 
     /** Returns the lower bound. */
     double lower() {
-        if (single) {
-            long all = Math.round(Arrays.stream(rows).sum());
-            return all == 0
-                    ? 0
-                    : Binomial.lowerBound(Math.round(Arrays.stream(hits).sum()), all, confidence);
+        if (proportions.length == 0) {
+            return 0;
         }
-        double shown = 0;
-        double not = 1;
+        if (single) {
+            return Binomial.lowerBound(Math.round(Arrays.stream(proportions).sum()), proportions.length, confidence);
+        }
+        double low = 0;
+        double high = 1;
         for (int i = 0; i < 50; i++) {
-            double middle = (shown + not) / 2;
+            double middle = (low + high) / 2;
             if (isAtLeast(middle)) {
-                shown = middle;
+                low = middle;
             } else {
-                not = middle;
+                high = middle;
             }
         }
-        return shown;
+        return low;
     }
 
     /** Returns how many error-free groups like these, empty ones included, reach this bound. */
     long needed(double share) {
-        double total = Arrays.stream(rows).sum();
-        if (single) {
-            long trials = Binomial.trialsWithoutMiss(share, confidence);
-            return total == 0 ? trials : (long) Math.ceil(trials * rows.length / total);
-        }
-        double growth = Arrays.stream(rows)
-                .map(size -> Math.log1p(size * (1 - share) / (share * scale)))
+        long trials = Binomial.trialsWithoutMiss(share, single ? confidence : 1 - STAKE[0] * (1 - confidence));
+        double growth = Arrays.stream(weights)
+                .map(weight -> StrictMath.log1p(weight * (1 - share) / share))
                 .sum();
-        return (long) Math.ceil(Math.log(1 / (STAKE[0] * (1 - confidence))) / (growth / rows.length));
+        double weighted = single ? 0 : -StrictMath.log(STAKE[0] * (1 - confidence)) / growth;
+        return weights.length == 0
+                ? trials
+                : (long) Math.ceil(Math.max((double) trials * groups / weights.length, weighted * groups));
     }
 
     /** Returns the final value of a stake of 1. */
-    private double stake(double share) {
+    private double stake(double share, boolean weighted) {
         double sum = 0;
         for (int bet = 0; bet < PART.length; bet++) {
-            double log = Math.log(STAKE[bet]);
-            for (int g = 0; g < rows.length; g++) {
-                log += Math.log1p(Math.max(-1, PART[bet] * (hits[g] - share * rows[g]) / (share * scale)));
+            double log = StrictMath.log(STAKE[bet]);
+            for (int g = 0; g < proportions.length; g++) {
+                double gain = (weighted ? weights[g] : 1) * (proportions[g] - share) / share;
+                log += StrictMath.log1p(Math.max(-1, PART[bet] * gain));
             }
-            sum += Math.exp(log);
+            sum += StrictMath.exp(log);
         }
         return sum;
     }

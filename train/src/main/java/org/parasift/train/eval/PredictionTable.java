@@ -27,6 +27,9 @@ final class PredictionTable {
 
     final int[] given;
 
+    /** Whether the decision rules allow each row to be dropped. */
+    final boolean[] droppable;
+
     /** By label, then by row. */
     final double[][] probability;
 
@@ -52,6 +55,7 @@ final class PredictionTable {
         this.article = new int[rows];
         this.truth = new int[rows];
         this.given = new int[rows];
+        this.droppable = new boolean[rows];
         this.probability = new double[labels.size()][rows];
         Map<Object, Integer> numbers = new HashMap<>();
         for (int i = 0; i < rows; i++) {
@@ -64,6 +68,7 @@ final class PredictionTable {
         article[i] = numbers.computeIfAbsent(unit.apply(prediction.example()), first -> numbers.size());
         truth[i] = index(prediction.example().label());
         given[i] = index(prediction.label());
+        droppable[i] = prediction.droppable();
         for (int l = 0; l < probability.length; l++) {
             probability[l][i] = prediction.probabilities().get(l);
         }

@@ -3,7 +3,7 @@ package org.parasift.train.eval;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/** Counts the spam and other rows whose spam probability reaches each threshold, in total and by sampling unit. */
+/** Counts the spam and other rows that each threshold drops, in total and by sampling unit. */
 final class ThresholdCounts {
     /** The confidence level of all bounds. */
     static final double CONFIDENCE = 0.95;
@@ -41,7 +41,7 @@ final class ThresholdCounts {
     }
 
     private boolean isFrom(int t, int row) {
-        return rows.probability[rows.spam][row] >= thresholds[t];
+        return rows.droppable[row] && rows.probability[rows.spam][row] >= thresholds[t];
     }
 
     /** Returns the number of spam rows. */
@@ -74,7 +74,7 @@ final class ThresholdCounts {
         return from(t) == 0 ? 1 : (double) spamFrom[t] / from(t);
     }
 
-    /** Returns the bound on the on-topic recall at a threshold. */
+    /** Returns the bound on the mean on-topic recall per unit at a threshold. */
     GroupedShare keptShare(int t) {
         double[][] own = byUnit(t);
         double[] all = new double[rows.articles];
@@ -83,23 +83,15 @@ final class ThresholdCounts {
         }
         double[] kept = new double[all.length];
         Arrays.setAll(kept, unit -> all[unit] - own[1][unit]);
-        return new GroupedShare(kept, all, CONFIDENCE);
+        return new GroupedShare(kept, all, rows.rows == rows.articles, CONFIDENCE);
     }
 
-    /** Returns the mean predicted probability of the rows at or above a threshold; NaN if there are none. */
-    double predictedPrecision(int t) {
-        return Arrays.stream(rows.probability[rows.spam])
-                        .filter(probability -> probability >= thresholds[t])
-                        .sum()
-                / from(t);
-    }
-
-    /** Returns the bound on the precision at a threshold. */
+    /** Returns the bound on the mean precision of the units that lose a row at a threshold. */
     GroupedShare spamShare(int t, double confidence) {
         double[][] own = byUnit(t);
         double[] all = new double[rows.articles];
         Arrays.setAll(all, unit -> own[0][unit] + own[1][unit]);
-        return new GroupedShare(own[0], all, confidence);
+        return new GroupedShare(own[0], all, rows.rows == rows.articles, confidence);
     }
 
     /** Counts each unit's spam and other rows at or above a threshold. */
@@ -142,7 +134,7 @@ final class ThresholdCounts {
         return saved;
     }
 
-    /** Returns an upper confidence bound on the cost per row. */
+    /** Returns an approximate upper bound on the mean over units of the cost per row. */
     double highestCost(double[] saved, double fp, double fn) {
         double most = Math.max(fp, fn);
         double[] all = new double[rows.articles];
@@ -152,6 +144,6 @@ final class ThresholdCounts {
             spared[rows.article[i]] += rows.truth[i] == rows.spam ? 1 - fn / most : 1;
         }
         Arrays.setAll(spared, unit -> spared[unit] + saved[unit] / most);
-        return most * (1 - new GroupedShare(spared, all, CONFIDENCE).lower());
+        return most * (1 - new GroupedShare(spared, all, false, CONFIDENCE).lower());
     }
 }

@@ -14,6 +14,9 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** Excludes no fold. */
     private static final int NONE = -1;
 
+    /** The thresholds at which tests of precision start. The guarantee requires them to be independent of the data. */
+    private static final double[] STARTS = {0.9999, 0.99, 0.95, 0.8, 0.5};
+
     /**
      * A threshold with its metric and bound.
      *
@@ -63,36 +66,33 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
     }
 
     /**
-     * Finds the lowest threshold with a guaranteed precision. The test sequence has two starting points, each with half of
-     * the error rate, so that one early error does not end the search. Neither depends on a label: the first is where
-     * enough rows are dropped, and the second is where the model's own probabilities predict the best bound.
+     * Finds the lowest threshold with a guaranteed precision. The strictest thresholds drop too little to pass, so testing
+     * starts anew at each of {@link #STARTS} with an equal part of the error rate. A test that passes hands its error rate on to
+     * the next, and one that fails forfeits it.
      */
     Choice precision(double share) {
-        int promising = mostPromising();
         int proven = -1;
         int likely = -1;
         int counted = -1;
-        boolean started = false;
         boolean allLikely = true;
-        int halves = 0;
+        int started = 0;
+        int parts = 0;
         double confidence = confidence(1);
         for (int t = rows.last(); t >= 0; t--) {
             if (rows.from(t) > 0 && rows.precision(t) >= share) {
                 counted = t;
             }
-            if (!started && (t == promising || rows.spamShare(t, confidence(1)).couldShow(share))) {
-                started = true;
-                halves++;
+            if (started < STARTS.length && rows.thresholds[t] <= STARTS[started]) {
+                started++;
+                parts++;
             }
-            halves += t == promising ? 1 : 0;
-            if (halves > 0) {
-                GroupedShare spam = rows.spamShare(t, confidence(halves));
-                if (spam.isAtLeast(share)) {
-                    proven = t;
-                    confidence = confidence(halves);
-                } else if (spam.couldShow(share)) {
-                    halves = 0;
-                }
+            if (parts > 0
+                    && counted == t
+                    && rows.spamShare(t, confidence(parts)).isAtLeast(share)) {
+                proven = t;
+                confidence = confidence(parts);
+            } else {
+                parts = 0;
             }
             if (allLikely && isLikely(rows.from(t), rows.from(t), share)) {
                 allLikely = isLikely(rows.spamFrom[t], rows.from(t), share);
@@ -105,23 +105,9 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
                 rows.thresholds[chosen], proven >= 0, rows.precision(chosen), known.lower(), known.needed(share));
     }
 
-    /** Returns the confidence level that spends one or both halves of the error rate. */
-    private static double confidence(int halves) {
-        return 1 - halves * (1 - ThresholdCounts.CONFIDENCE) / 2;
-    }
-
-    private int mostPromising() {
-        int best = rows.last();
-        double highest = Double.NEGATIVE_INFINITY;
-        for (int t = rows.last(); t >= 0; t--) {
-            double bound = rows.predictedPrecision(t)
-                    - rows.spamShare(t, ThresholdCounts.CONFIDENCE).margin();
-            if (bound > highest) {
-                best = t;
-                highest = bound;
-            }
-        }
-        return best;
+    /** Returns the confidence level that spends so many parts of the error rate. */
+    private static double confidence(int parts) {
+        return 1 - parts * (1 - ThresholdCounts.CONFIDENCE) / STARTS.length;
     }
 
     /** Finds the threshold with the lowest cost on these rows. */

@@ -16,20 +16,22 @@ import org.parasift.train.corpus.SamplingUnits;
  *
  * <p>Thresholds from a fixed grid are tested from the strictest down, stopping at the first failure, so testing many
  * does not inflate the error rate (Angelopoulos et al., Learn then test, 2021). Paragraphs of an article are
- * correlated, so each test uses a bound over {@linkplain SamplingUnits sampling units}. The bound assumes that future
- * units come from the same distribution and that errors are not confined to the largest ones.
+ * correlated, so the guarantee is about the mean over {@linkplain SamplingUnits sampling units}, each counting equally,
+ * and assumes only that they are independent draws from the distribution of future units. The metric over all rows must
+ * pass a similar test, but that is an approximation.
  *
  * <p>If no threshold is supported, the result has no guarantee. It is the lowest threshold that independent rows would
  * support or, failing that, the lowest that meets the target on this data.
  *
  * <p>A cost target selects the cheapest threshold on this data. It is supported if ten-fold cross-validation shows a
- * significant saving over dropping nothing.
+ * significant saving over dropping nothing, which is an estimate and no guarantee.
  *
  * @param goal the target
  * @param policy the thresholds; the review threshold never exceeds the drop threshold
  * @param supported whether the data supports the target
- * @param value the targeted metric on this data
- * @param bound its one-sided 95% bound: a lower bound for recall and precision, an upper bound for cost
+ * @param value the targeted metric over all rows of this data
+ * @param bound a one-sided 95% bound on its mean per unit: lower for recall and precision, upper for cost. It treats the
+ *     threshold as fixed; what survives the search is the guarantee that a supported target is met
  * @param decisions the effect of the thresholds on this data
  * @param articles the number of articles
  * @param units the sampling units
@@ -175,8 +177,8 @@ public record Tuning(
     }
 
     /**
-     * Keeps a model's thresholds if its stored cross-validation by site already supports a target. By Markov's
-     * inequality, at most one site in twenty loses more than twenty times the mean.
+     * Keeps a model's thresholds if its stored cross-validation by site lost at most a twentieth of what a target allows.
+     * The stored score is an estimate, so the result is never {@link #supported}.
      *
      * @param model the model
      * @param predictions its predictions for labelled rows
@@ -190,23 +192,25 @@ public record Tuning(
         boolean scored = model.manifest().getOrDefault("scores.heldOut", "").startsWith("site")
                 && !model.manifest().containsKey("policy.goal");
         double kept = scored ? Double.parseDouble(model.manifest().getOrDefault("scores.kept", "0")) : 0;
-        double bound = 1 - (1 - kept) / (1 - CONFIDENCE);
+        double cautious = 1 - (1 - kept) / (1 - CONFIDENCE);
         DecisionPolicy own = model.policy();
         DecisionPolicy policy =
                 new DecisionPolicy(own.dropLabel(), Math.min(own.drop(), review.orElse(own.review())), own.drop());
         Decisions decisions = Decisions.of(model.labels(), predictions, policy).orElseThrow();
         List<Example> rows = predictions.stream().map(Prediction::example).toList();
-        return bound < goal.share || decisions.kept() < goal.share
+        PredictionTable table = new PredictionTable(model.labels(), predictions, units);
+        GroupedShare recall = new ThresholdCounts(table, new double[] {own.drop()}).keptShare(0);
+        return cautious < goal.share || decisions.kept() < goal.share
                 ? Optional.empty()
                 : Optional.of(new Tuning(
                         goal,
                         policy,
-                        true,
+                        false,
                         decisions.kept(),
-                        bound,
+                        recall.lower(),
                         decisions,
                         SamplingUnits.articles(rows).count(rows),
-                        new Units(units.name(), units.count(rows), 0)));
+                        new Units(units.name(), units.count(rows), recall.needed(goal.share))));
     }
 
     /**
@@ -262,6 +266,23 @@ public record Tuning(
         return best;
     }
 
+    /** Returns a copy with the counts of another run with the same thresholds. */
+    public Tuning with(Decisions counts) {
+        double metric = goal instanceof LeastCost cost
+                ? (cost.fp * (counts.dropped() - counts.droppedSpam())
+                                + cost.fn * (counts.spam() - counts.droppedSpam()))
+                        / (counts.spam() + counts.rest())
+                : goal instanceof MinKept ? counts.kept() : counts.precision();
+        return new Tuning(goal, policy, supported, metric, bound, counts, articles, units);
+    }
+
+    /** Names the quantity that {@link #bound} covers, such as "mean on-topic recall per article". */
+    public String boundedMetric() {
+        return goal instanceof MinPrecision
+                ? "mean spam precision per " + units.name + " with dropped rows"
+                : (goal instanceof MinKept ? "mean on-topic recall per " : "mean cost of a row per ") + units.name;
+    }
+
     /** Returns how many independent rows without an error would support the target; empty for a cost target. */
     public Optional<Long> rowsNeeded() {
         if (goal instanceof MinKept kept) {
@@ -279,6 +300,7 @@ public record Tuning(
         json.put("goal", goal.text());
         json.put("review", policy.review()).put("drop", policy.drop());
         json.put("supported", supported).put("value", value).put("bound95", bound);
+        json.put("boundedMetric", boundedMetric());
         rowsNeeded().ifPresent(needed -> json.put("rowsNeeded", needed));
         ScoresJson.add(json, decisions);
         json.put("articles", articles).put("unit", units.name).put("units", units.all);

@@ -46,7 +46,8 @@ class SketchesTest {
     @Test
     void anArticleThatContainsAKnownLineIsNoCopy() {
         for (int words = 1; words <= 30; words++) {
-            String line = String.join(" ", List.of(paragraphs(words, 1).get(0).split(" ", -1)).subList(0, words));
+            String line = String.join(
+                    " ", List.of(paragraphs(words, 1).get(0).split(" ", -1)).subList(0, words));
             List<String> story = new ArrayList<>(paragraphs(100 + words, 2));
             story.add(line);
             assertThat(Sketches.of(List.of(Article.of("line", List.of(line))))

@@ -3,34 +3,35 @@ package org.parasift.train.eval;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.DoubleUnaryOperator;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Simulates the bound's coverage in its hardest case: articles are lost entirely, and the true recall equals the target.
- * Lengths are log-normal. A spread of 0.5 resembles news articles, 0.7 scraped pages, and 1.2 whole sites.
+ * Simulates the bound's coverage in its hardest case: articles are lost entirely, and the target is the true mean recall per
+ * article.
  */
 class GroupedShareTest {
     private static final int SAMPLES = 1000;
 
+    /** Lengths are log-normal. A spread of 0.5 resembles news articles, 0.7 scraped pages, and 1.2 whole sites. */
     @ParameterizedTest
-    @CsvSource({"0, 0", "0.5, 0", "0.5, 1", "0.7, 0", "0.7, 1", "1.2, 0", "1.2, 1"})
-    void theBoundHoldsIfTheRiskIsAtMostProportionalToLength(double spread, int power) {
-        assertThat(worstErrorRate(lengths(spread), length -> Math.pow(length, power)))
-                .isLessThanOrEqualTo(0.05);
+    @ValueSource(doubles = {0, 0.5, 0.7, 1.2})
+    void theBoundHoldsForLogNormalLengths(double spread) {
+        assertCoverage(lengths(spread));
     }
 
-    /** This violates the bound's assumption; the evaluation guide states the resulting coverage. */
+    /** The other articles have exactly or about 15 paragraphs. */
     @ParameterizedTest
-    @CsvSource({"0.5", "0.7", "1.2"})
-    void coverageStaysAboveNinetyPercentIfOnlyTheLongestTenthIsLost(double spread) {
+    @ValueSource(doubles = {0, 0.3})
+    void theBoundHoldsIfTwoPercentOfArticlesHaveTwoHundredParagraphs(double spread) {
         double[] lengths = lengths(spread);
-        double longest = lengths[lengths.length * 9 / 10];
-        assertThat(worstErrorRate(lengths, length -> length >= longest ? 1 : 0)).isLessThanOrEqualTo(0.1);
+        Arrays.fill(lengths, lengths.length * 98 / 100, lengths.length, 200);
+        assertCoverage(lengths);
     }
 
     @Test
@@ -38,7 +39,15 @@ class GroupedShareTest {
         double[] rows = IntStream.range(0, 100)
                 .mapToDouble(i -> i == 0 ? 60 : 10 + i % 20)
                 .toArray();
-        assertThat(new GroupedShare(rows, rows, 0.95).lower()).isGreaterThan(0.95);
+        assertThat(new GroupedShare(rows, rows, false, 0.95).lower()).isGreaterThan(0.95);
+    }
+
+    @Test
+    void lostShortArticlesCountAsMuchAsLongOnes() {
+        double[] rows =
+                IntStream.range(0, 500).mapToDouble(i -> i < 100 ? 1 : 50).toArray();
+        double[] hits = Arrays.stream(rows).map(size -> size == 1 ? 0 : size).toArray();
+        assertThat(new GroupedShare(hits, rows, false, 0.95).lower()).isBetween(0.7, 0.8);
     }
 
     private static double[] lengths(double spread) {
@@ -49,27 +58,31 @@ class GroupedShareTest {
                 .toArray();
     }
 
-    /** Returns the highest rate of false guarantees over several sample sizes and targets. */
-    private static double worstErrorRate(double[] lengths, DoubleUnaryOperator risk) {
-        double perRisk = Arrays.stream(lengths).sum()
-                / Arrays.stream(lengths).map(n -> n * risk.applyAsDouble(n)).sum();
-        SplittableRandom random = new SplittableRandom(2);
-        double worst = 0;
-        for (int articles : new int[] {30, 60, 100, 200}) {
-            for (double target : new double[] {0.9, 0.95}) {
-                int wrong = 0;
-                for (int sample = 0; sample < SAMPLES; sample++) {
-                    double[] rows = random.ints(articles, 0, lengths.length)
-                            .mapToDouble(i -> lengths[i])
-                            .toArray();
-                    double[] hits = Arrays.stream(rows)
-                            .map(n -> random.nextDouble() < (1 - target) * perRisk * risk.applyAsDouble(n) ? 0 : n)
-                            .toArray();
-                    wrong += new GroupedShare(hits, rows, 0.95).isAtLeast(target) ? 1 : 0;
-                }
-                worst = Math.max(worst, (double) wrong / SAMPLES);
+    /** The risk of loss is equal, proportional to length, or confined to the longest tenth or fiftieth. */
+    private static void assertCoverage(double[] lengths) {
+        double mean = Arrays.stream(lengths).average().orElseThrow();
+        for (IntToDoubleFunction risk : List.<IntToDoubleFunction>of(
+                i -> 0.1, i -> Math.min(1, 0.05 * lengths[i] / mean), i -> i >= 270 ? 1 : 0, i -> i >= 294 ? 1 : 0)) {
+            for (int articles : new int[] {40, 60, 160}) {
+                assertThat(errorRate(lengths, risk, articles)).isLessThanOrEqualTo(0.05);
             }
         }
-        return worst;
+    }
+
+    /** Returns the fraction of samples with a false guarantee. */
+    private static double errorRate(double[] lengths, IntToDoubleFunction risk, int articles) {
+        double truth = 1
+                - IntStream.range(0, lengths.length).mapToDouble(risk).average().orElseThrow();
+        SplittableRandom random = new SplittableRandom(2);
+        int wrong = 0;
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            int[] drawn = random.ints(articles, 0, lengths.length).toArray();
+            double[] rows = Arrays.stream(drawn).mapToDouble(i -> lengths[i]).toArray();
+            double[] hits = Arrays.stream(drawn)
+                    .mapToDouble(i -> random.nextDouble() < risk.applyAsDouble(i) ? 0 : lengths[i])
+                    .toArray();
+            wrong += new GroupedShare(hits, rows, false, 0.95).isAtLeast(truth) ? 1 : 0;
+        }
+        return (double) wrong / SAMPLES;
     }
 }

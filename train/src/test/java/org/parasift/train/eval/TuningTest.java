@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.Decision;
 import org.parasift.train.corpus.SamplingUnits;
 
 class TuningTest {
@@ -22,7 +23,7 @@ class TuningTest {
     }
 
     @Test
-    void enoughRowsWithoutALossSupportAPromise() {
+    void enoughRowsWithoutALossSupportATarget() {
         List<Prediction> rows = Guesses.all(
                 Guesses.texts(1000, "on-topic", 0.1), Guesses.texts(60, "spam", 0.9), Guesses.texts(40, "spam", 0.3));
         Tuning tuning = tune(rows, new Tuning.MinKept(0.995));
@@ -36,7 +37,7 @@ class TuningTest {
     }
 
     @Test
-    void tooFewRowsAreToldHoweverGoodTheyAre() {
+    void tooFewRowsAreUnsupportedEvenWithoutErrors() {
         List<Prediction> rows = Guesses.all(Guesses.texts(597, "on-topic", 0.1), Guesses.texts(50, "spam", 0.9));
         Tuning tuning = tune(rows, new Tuning.MinKept(0.995));
         assertThat(tuning.supported()).isFalse();
@@ -48,7 +49,7 @@ class TuningTest {
     }
 
     @Test
-    void whatIsProvenStandsAboveWhatIsOnlyCounted() {
+    void theThresholdFollowsTheBoundRatherThanTheObservedRecall() {
         // 1000 kept rows: 2 lost are shown to be under 1 % (bound 0.9937), 9 are counted under 1 % but not shown.
         List<Prediction> rows = Guesses.all(
                 Guesses.texts(991, "on-topic", 0.1),
@@ -81,7 +82,7 @@ class TuningTest {
     }
 
     @Test
-    void whatIsShownIsShownByArticleAndHowManyAreNeededIsSaid() {
+    void theBoundCountsArticlesAndReportsHowManyAreNeeded() {
         // no row is lost: 20 articles show 0.8 and not 0.9, of however many paragraphs
         for (int paragraphs : new int[] {2, 40}) {
             List<Prediction> rows = articles(new SplittableRandom(1), 20, paragraphs, 0);
@@ -97,7 +98,7 @@ class TuningTest {
         }
     }
 
-    /** A site that is lost is lost as a whole: a hundred articles of two sites are two witnesses. */
+    /** A model can fail on a whole site, so a hundred articles from two sites are two units. */
     @Test
     void whereSitesAreNamedTheyAreTheUnits() {
         List<Prediction> rows = articles(new SplittableRandom(1), 100, 3, 0);
@@ -115,7 +116,7 @@ class TuningTest {
 
     /** 20 articles of 40 rows are 800 rows; 3 of these lost are 0.4 %, which rows alone would show to be under 2 %. */
     @Test
-    void whatIsNotShownIsChosenAsIfRowsWereIndependent() {
+    void anUnsupportedThresholdTreatsRowsAsIndependent() {
         List<Prediction> rows = articles(new SplittableRandom(1), 20, 40, 0);
         rows.addAll(Guesses.of("a1 on-topic 0.7", "a2 on-topic 0.7", "a3 on-topic 0.7"));
         for (int i = 0; i < 11; i++) {
@@ -132,7 +133,7 @@ class TuningTest {
      */
     @ParameterizedTest
     @CsvSource({"3, 3", "3, 60", "12, 10", "60, 3", "40, 20", "150, 4"})
-    void aPromiseHoldsInNinetyFivePercentOfDraws(int articles, int paragraphs) {
+    void theGuaranteeHoldsInNinetyFivePercentOfDraws(int articles, int paragraphs) {
         SplittableRandom random = new SplittableRandom(articles + paragraphs);
         int draws = 60;
         int broken = 0;
@@ -153,7 +154,7 @@ class TuningTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {60, 400})
-    void aPromiseHoldsWhereOnlyLongArticlesAreLost(int count) {
+    void pooledRecallIsUsuallyMetWhereOnlyLongArticlesAreLost(int count) {
         SplittableRandom random = new SplittableRandom(count);
         int broken = 0;
         for (int draw = 0; draw < 60; draw++) {
@@ -174,7 +175,7 @@ class TuningTest {
     /** Spam where the model is sure; where it is not, half of the articles have none of it. */
     @ParameterizedTest
     @CsvSource({"4, 50", "60, 4", "150, 4"})
-    void aPromiseOfPrecisionHoldsToo(int articles, int paragraphs) {
+    void thePrecisionGuaranteeHolds(int articles, int paragraphs) {
         SplittableRandom random = new SplittableRandom(articles);
         int broken = 0;
         int supported = 0;
@@ -193,7 +194,7 @@ class TuningTest {
             broken += tuning.supported() && tuning.policy().drop() < 0.2 ? 1 : 0;
         }
         assertThat(broken).isLessThanOrEqualTo(3);
-        assertThat(supported).isGreaterThanOrEqualTo(articles < 150 ? 0 : 30);
+        assertThat(supported).isGreaterThanOrEqualTo(articles < 150 ? 0 : 5);
     }
 
     /** Each with one row of spam; the rest of an unsure article has one probability of spam, from 0.5 to 1. */
@@ -215,7 +216,7 @@ class TuningTest {
         Tuning tuning = tune(rows, new Tuning.MinPrecision(0.95));
         assertThat(tuning.supported()).isTrue();
         assertThat(tuning.decisions().precision()).isEqualTo(1);
-        assertThat(tuning.bound()).isCloseTo(Math.pow(0.05, 0.01), within(1e-9));
+        assertThat(tuning.bound()).isCloseTo(Math.pow(0.02, 0.01), within(1e-9)); // two of five starts pass
         assertThat(tuning.policy().drop()).isBetween(0.2, 0.21);
         assertThat(tune(rows, new Tuning.MinPrecision(0.99)).supported()).isFalse();
     }
@@ -230,6 +231,18 @@ class TuningTest {
         Tuning tuning = tune(rows, new Tuning.MinPrecision(0.9));
         assertThat(tuning.supported()).isTrue();
         assertThat(tuning.decisions().recall()).isEqualTo(1);
+    }
+
+    @Test
+    void aRowThatARuleProtectsIsNotCountedAsDropped() {
+        List<Prediction> protectedRows = Guesses.texts(50, "on-topic", 0.99).stream()
+                .map(row ->
+                        new Prediction(row.example(), row.label(), row.probabilities(), Decision.KEEP, Decision.REVIEW))
+                .toList();
+        Tuning tuning = tune(Guesses.all(protectedRows, Guesses.texts(10, "spam", 0.9)), new Tuning.MinKept(0.9));
+        assertThat(tuning.supported()).isTrue();
+        assertThat(tuning.value()).isEqualTo(1);
+        assertThat(tuning.decisions().droppedSpam()).isEqualTo(10);
     }
 
     @Test

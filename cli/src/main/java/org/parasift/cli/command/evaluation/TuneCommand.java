@@ -24,6 +24,7 @@ import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
@@ -39,11 +40,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tune",
         header = "Selects the drop and review thresholds for a target.",
-        description =
-                "Finds the lowest drop threshold that meets a target with 95%% confidence, using labelled data that"
-                        + " the model was not trained on, and prints recall and precision before and after. If the data does"
-                        + " not support the target, it reports the best target that it does support; -o then writes nothing"
-                        + " and exits with 1.",
+        description = "Finds the lowest drop threshold at which the mean recall or precision per article meets a target"
+                + " with 95%% confidence, using labelled data that"
+                + " the model was not trained on, and prints recall and precision before and after. If the data does"
+                + " not support the target, it reports the best target that it does support; -o then writes nothing"
+                + " and exits with 1.",
         footer = """
 
                 With 100 articles, expect up to --min-kept 0.9 to 0.95 or --min-precision 0.8; --min-kept 0.99 takes about \
@@ -139,7 +140,7 @@ public final class TuneCommand extends BaseCommand {
         ParagraphClassifier classifier = ParagraphClassifier.of(old);
         Evaluation.Judged judged = Evaluation.judged(classifier, corpus, Intervals.NONE);
         Evaluation evaluation = judged.evaluation();
-        List<Prediction> predictions = judged.predictions();
+        List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());
         List<String> found = predictions.stream()
                 .map(row -> row.example().label())
                 .distinct()
@@ -164,16 +165,14 @@ public final class TuneCommand extends BaseCommand {
         SamplingUnits units = unit.of(corpus);
         Function<Tuning.Goal, Tuning> fromData =
                 target -> Tuning.of(old.labels(), predictions, units, target, reviewed(old.policy()), 1);
-        Function<Tuning.Goal, Optional<Tuning>> fromModel = target -> !known && target instanceof Tuning.MinKept kept
+        Tuning chosen = fromData.apply(goal.goal());
+        Optional<Tuning> own = !chosen.supported() && !known && goal.goal() instanceof Tuning.MinKept kept
                 ? Tuning.ofModel(old, predictions, units, kept, Optional.ofNullable(review))
                 : Optional.empty();
-        Tuning chosen = fromData.apply(goal.goal());
-        Optional<Tuning> own = chosen.supported() ? Optional.empty() : fromModel.apply(goal.goal());
-        Tuning tuning = own.orElse(chosen);
+        Tuning tuning = recounted(own.orElse(chosen), old, predictions);
         Optional<Tuning> best = known || tuning.supported()
                 ? Optional.empty()
-                : Tuning.bestSupported(
-                        goal.goal(), target -> fromModel.apply(target).orElseGet(() -> fromData.apply(target)));
+                : Tuning.bestSupported(goal.goal(), fromData).map(other -> recounted(other, old, predictions));
         boolean byArticle = !known
                 && !tuning.supported()
                 && units.name().equals("site")
@@ -186,8 +185,9 @@ public final class TuneCommand extends BaseCommand {
                                 1)
                         .supported();
         boolean promised = tuning.supported() && !known;
+        boolean writable = promised || anyway || own.isPresent();
         String wrote = "nothing; pass -o to save the tuned model";
-        if (!promised && !anyway) {
+        if (!writable) {
             wrote = "nothing; -o with --anyway saves these thresholds without a guarantee";
         } else if (output != null) {
             Model tuned = old.with(tuning.policy()).withManifest(manifest(old, corpus, tuning, promised));
@@ -201,11 +201,20 @@ public final class TuneCommand extends BaseCommand {
         } else {
             json.write(console, text, () -> figures(corpus, old, tuning, evaluation, best));
         }
-        if (promised || anyway || output == null) {
+        if (writable || output == null) {
             return ExitCode.DONE;
         }
         console.complain(corpus.file() + ": the data does not support " + TuningText.option(tuning.goal()));
         return ExitCode.BAD_INPUT;
+    }
+
+    /** Classifies the rows again, because a decision rule can depend on the threshold. */
+    private static Tuning recounted(Tuning tuning, Model old, List<Prediction> predictions) {
+        List<Prediction> actual = Evaluation.predictions(
+                ParagraphClassifier.of(old.with(tuning.policy())),
+                old.labels(),
+                predictions.stream().map(Prediction::example).toList());
+        return tuning.with(Decisions.of(old.labels(), actual, tuning.policy()).orElseThrow());
     }
 
     /** Returns the review threshold from the option, or else the model's if it has one. */
@@ -236,6 +245,7 @@ public final class TuneCommand extends BaseCommand {
         manifest.keySet().removeIf(key -> key.startsWith("policy."));
         manifest.put("policy.goal", tuning.goal().text());
         manifest.put("policy.bound95", String.format(Locale.ROOT, "%.6f", tuning.bound()));
+        manifest.put("policy.boundedMetric", tuning.boundedMetric());
         manifest.put("policy.supported", promised ? "yes" : "no");
         manifest.put(
                 "policy.rows",
