@@ -175,7 +175,7 @@ class BadInputTest {
     void aParagraphThatIsNotThereIsSaid() {
         Run run = Run.in(root, PROSE, "explain", "-", "--paragraph", "7");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(run.err()).contains("paragraph 7 (expected 0, it has one paragraph)");
+        assertThat(run.err()).containsPattern("paragraph 7 of article '.+' \\(expected 0, it has one paragraph\\)");
     }
 
     private static Run fails(int code, String message, Object... args) {

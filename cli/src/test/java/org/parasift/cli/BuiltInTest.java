@@ -71,7 +71,7 @@ class BuiltInTest {
         assertThat(any.out().lines()).hasSize(5).filteredOn("spam"::equals).hasSizeLessThanOrEqualTo(1);
         assertThat(Run.in(fresh, "", "clean", gossip, "--any-subject").out()).contains("red carpet", "world tour");
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1).out())
-                .contains("probability that the article is on topic", "score for spam, as an off-topic article");
+                .contains("topic: off-topic", "without the topic filter: on-topic");
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1, "--any-subject")
                         .out())
                 .doesNotContain("other-subjects");

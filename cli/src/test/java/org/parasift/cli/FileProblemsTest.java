@@ -258,7 +258,7 @@ class FileProblemsTest {
         Run run = Run.in(root, "", "explain", in, "-p", "1");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
-                .contains("a.txt: paragraph 1 (expected 0, it has one paragraph)")
+                .contains("a.txt: paragraph 1 of article 'a' (expected 0, it has one paragraph)")
                 .hasLineCount(2);
         assertThat(run.out()).contains("a: not explained", "b, paragraph 1: The minister");
     }

@@ -3,7 +3,11 @@ package org.parasift.cli.command.cleaning;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
@@ -11,6 +15,8 @@ import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.Topic;
+import org.parasift.classify.TopicModel;
 import org.parasift.classify.Verdict;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
@@ -20,9 +26,12 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.read.InputFiles;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.report.Context;
 import org.parasift.train.report.Wording;
@@ -31,12 +40,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Explains predictions by their strongest feature contributions. */
-@Command(name = "explain", header = "Shows why a paragraph gets its prediction.", footer = """
+@Command(name = "explain", header = "Shows why an article or paragraph gets its prediction.", footer = """
 
-                For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets.
+                Each article starts with its topic and the words behind it. For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets.
 
                 Examples:
                   parasift explain article.txt --paragraph 3
+                  parasift explain articles.csv --id articles:17
                   parasift explain article.txt --reasons 100 -o reasons.txt""")
 public final class ExplainCommand extends BaseCommand {
     @Mixin
@@ -47,6 +57,12 @@ public final class ExplainCommand extends BaseCommand {
 
     @Mixin
     private final MarkupOptions markup = new MarkupOptions();
+
+    @Option(
+            names = "--id",
+            paramLabel = "ID",
+            description = "Explain only the article with this id, as shown in the cleaning report. Repeatable.")
+    private List<String> ids = new ArrayList<>();
 
     @Option(
             names = {"-p", "--paragraph"},
@@ -68,6 +84,8 @@ public final class ExplainCommand extends BaseCommand {
     private static final List<String> TAKEN_FOR =
             List.of("boilerplate", "text from another article", "an off-topic article");
 
+    private static final int MANY_RECORDS = 10;
+
     private final Context context = new Context();
 
     @Override
@@ -79,48 +97,117 @@ public final class ExplainCommand extends BaseCommand {
         int[] code = {ExitCode.DONE};
         output.write(
                 console,
-                out -> code[0] = new DocumentRun(console, input, null, !output.toFile())
-                        .run(
-                                document -> document instanceof Document.Text text
-                                        ? explained(text, classifier)
-                                        : document.id() + ": not explained\n\n",
-                                (document, text) -> out.write(text)));
+                out -> code[0] = ids.isEmpty() ? explainAll(classifier, out) : explainSelected(classifier, out));
         return code[0];
     }
 
+    private int explainAll(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+        long[] count = {0};
+        int code = new DocumentRun(console, input, null, !output.toFile())
+                .run(
+                        document -> document instanceof Document.Text text
+                                ? explained(text, classifier)
+                                : document.id() + ": not explained\n\n",
+                        (document, text) -> {
+                            count[0]++;
+                            out.write(text);
+                        });
+        if (count[0] > MANY_RECORDS) {
+            console.complain("the input has " + Figures.grouped(count[0]) + " records; use --id to select one");
+        }
+        return code;
+    }
+
+    /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
+    private int explainSelected(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+        Set<String> wanted = ids.stream().map(ExplainCommand::normalize).collect(Collectors.toSet());
+        Set<String> missing = new TreeSet<>(wanted);
+        String example = "";
+        int code = ExitCode.DONE;
+        try (Documents documents = input.open(console)) {
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                String id = normalize(document.id());
+                example = example.isEmpty() ? id : example;
+                if (!wanted.contains(id)) {
+                    continue;
+                }
+                missing.remove(id);
+                if (document instanceof Document.Text text) {
+                    out.write(explained(text, classifier));
+                } else if (document instanceof Document.Failed failed) {
+                    console.complain(failed.reason());
+                    code = ExitCode.BAD_INPUT;
+                }
+            }
+        }
+        for (String id : missing) {
+            console.complain(String.join(", ", input.names()) + ": no article has the id " + InputException.quote(id)
+                    + (example.isEmpty() ? "" : " (the first id is " + InputException.quote(example) + ")"));
+        }
+        return missing.isEmpty() ? code : ExitCode.BAD_INPUT;
+    }
+
+    private static String normalize(String id) {
+        return id.replaceAll("\r\n?|\n", " ").strip();
+    }
+
     private String explained(Document.Text document, ParagraphClassifier classifier) {
-        int all = document.article().paragraphs().size();
+        Article article = document.article();
+        int all = article.paragraphs().size();
         if (paragraph != null && (paragraph < 0 || paragraph >= all)) {
             throw new InputException(
                     InputFiles.shown(document.origin().file()),
                     0,
-                    "paragraph " + paragraph,
+                    "paragraph " + paragraph + " of article " + InputException.quote(document.id()),
                     all == 1 ? "0, it has one paragraph" : "0 to " + (all - 1));
         }
         StringBuilder text = new StringBuilder();
-        IntFunction<List<String>> around = context.of(document.article());
-        ParagraphClassifier own = document.configure(classifier);
-        List<Explanation> explanations = paragraph == null
-                ? own.explain(document.article())
-                : List.of(own.explain(document.article(), paragraph));
-        for (Explanation why : explanations) {
-            List<String> facts = around.apply(why.verdict().paragraph().index());
-            explain(text, document, classifier.model(), why, facts);
+        ParagraphClassifier configured = document.configure(classifier);
+        List<Verdict> verdicts = configured.classify(article);
+        Optional<Topic> topic = configured.topic(article);
+        topic.ifPresent(found -> explainTopic(text, document, configured, found));
+        // Older models have no topic model; their topic score is explained with each paragraph.
+        ParagraphClassifier own = topic.isPresent() ? configured.anyTopic() : configured;
+        IntFunction<List<String>> around = context.of(article);
+        for (Explanation why : paragraph == null ? own.explain(article) : List.of(own.explain(article, paragraph))) {
+            int index = why.verdict().paragraph().index();
+            DecisionPolicy policy = classifier.model().policy();
+            text.append(document.id() + ", paragraph " + index + ": " + article.text(index) + "\n");
+            String actual = describe(verdicts.get(index), policy);
+            String withoutTopic = describe(why.verdict(), policy);
+            text.append(actual + (actual.equals(withoutTopic) ? "" : "without the topic filter: " + withoutTopic));
+            explain(text, classifier.model(), why, around.apply(index));
         }
         return text.toString();
     }
 
-    private void explain(StringBuilder text, Document.Text document, Model read, Explanation why, List<String> facts) {
-        DecisionPolicy policy = read.policy();
-        Verdict verdict = why.verdict();
-        text.append(document.id() + ", paragraph " + verdict.paragraph().index() + ": "
-                + document.article().text(verdict.paragraph()) + "\n"
-                + verdict.label() + ", probability " + Figures.probability(verdict.probability()));
-        if (verdict.probabilities().labels().contains(policy.dropLabel())) {
-            text.append("; P(" + policy.dropLabel() + ") "
-                    + Figures.probability(verdict.probability(policy.dropLabel())) + ", " + Figures.thresholds(policy));
+    private void explainTopic(StringBuilder text, Document.Text document, ParagraphClassifier classifier, Topic topic) {
+        TopicModel filter = classifier.model().topicModel().orElseThrow();
+        text.append(document.id() + (document.title().isEmpty() ? "" : ": " + normalize(document.title())) + "\n");
+        text.append("topic: " + topic.status().field());
+        if (topic.probability().isEmpty()) {
+            text.append(" (unsupported language)\n\n");
+            return;
         }
-        text.append("; decision " + verdict.decision() + "\n");
+        text.append(", probability " + Figures.probability(topic.probability().getAsDouble())
+                + (classifier.model().judgesSubject()
+                        ? "; drop below " + filter.threshold() + ", review below " + filter.review()
+                        : "; the topic filter is disabled")
+                + "\n");
+        text.append('\n');
+    }
+
+    private static String describe(Verdict verdict, DecisionPolicy policy) {
+        String drop = verdict.probabilities().labels().contains(policy.dropLabel())
+                ? "; P(" + policy.dropLabel() + ") " + Figures.probability(verdict.probability(policy.dropLabel()))
+                        + ", " + Figures.thresholds(policy)
+                : "";
+        return verdict.label() + ", probability " + Figures.probability(verdict.probability()) + drop + "; decision "
+                + verdict.decision() + "\n";
+    }
+
+    private void explain(StringBuilder text, Model read, Explanation why, List<String> facts) {
         if (!facts.isEmpty()) {
             text.append("context: " + String.join("; ", facts) + "\n");
         }
