@@ -9,14 +9,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Model;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.train.report.internal.Html;
 
 /**
- * Builds an HTML page that shows what a cleaning run removed. It needs no labels. Memory use and page size are bounded
- * for any number of articles. Not thread-safe.
+ * Builds an HTML page that shows which articles a cleaning run dropped as off-topic and, separately, which boilerplate it
+ * removed. It needs no labels. Memory use and page size are bounded for any number of articles. Not thread-safe.
  */
 public final class CleaningReport {
     private static final int TRACKED = 20_000;
@@ -24,8 +26,10 @@ public final class CleaningReport {
     private static final int ARTICLES = 15;
     private static final int PARAGRAPHS = 150;
     private static final int CHARS = 300;
+    private static final String TITLE = "Parasift cleaning report";
     private static final String OTHER = "(all others)";
 
+    private final TopicSection topic = new TopicSection();
     private final Totals totals = new Totals();
     private final Map<String, Totals> sites = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
@@ -40,6 +44,7 @@ public final class CleaningReport {
 
     private static final class Totals {
         long articles;
+        long offTopic;
         long paragraphs;
         long removed;
         long chars;
@@ -47,6 +52,7 @@ public final class CleaningReport {
 
         void add(Totals other) {
             articles += other.articles;
+            offTopic += other.offTopic;
             paragraphs += other.paragraphs;
             removed += other.removed;
             chars += other.chars;
@@ -58,25 +64,39 @@ public final class CleaningReport {
         }
 
         List<String> row(String name) {
-            return List.of(name, Figures.count(articles), Figures.count(removed), fraction());
+            return List.of(name, Figures.count(articles), Figures.count(removed), fraction(), Figures.count(offTopic));
         }
     }
 
-    /** Adds an article. The site is empty if it is unknown. */
+    /** Adds an article without a title. The site is empty if it is unknown. */
     public void add(String id, String site, CleanedArticle article) {
+        add(new ReportedArticle(id, site, "", article, article));
+    }
+
+    /** Adds an article. Only its own boilerplate counts as removed text, even if the topic filter dropped all of it. */
+    public void add(ReportedArticle reported) {
+        topic.add(reported);
+        CleanedArticle article = reported.anyTopic();
         Totals own = new Totals();
         own.articles = 1;
+        own.offTopic = reported.isDropped() ? 1 : 0;
         own.paragraphs = article.verdicts().size();
-        own.removed = article.removedCount();
         own.chars = article.original().text().length();
         for (RemovedSpan span : article.removed()) {
+            if (span.verdict().basis() == Basis.SUBJECT) {
+                continue;
+            }
+            own.removed++;
             own.lostChars += span.text().length();
             reasons.merge(tracked(reasons, span.reason()), 1L, Long::sum);
             countLine(Html.cut(span.text().strip(), CHARS));
         }
-        String name = site.isEmpty() ? "(unknown site)" : site;
+        String name = reported.site().isEmpty() ? "(unknown site)" : reported.site();
         totals.add(own);
         sites.computeIfAbsent(tracked(sites, name), key -> new Totals()).add(own);
+        if (reported.isDropped()) {
+            return;
+        }
         outcomes.merge(article.outcome(), 1L, Long::sum);
 
         // Emptied articles are ranked separately, or they would crowd out all others.
@@ -87,7 +107,7 @@ public final class CleaningReport {
                 .count();
         if (own.removed > 0 && rank < ARTICLES) {
             View view = excerpt(article)
-                    .and("id", Html.cut(id, CHARS))
+                    .and("id", Html.cut(reported.id(), CHARS))
                     .and("site", Html.cut(name, CHARS))
                     .and("lost", Figures.count(own.lostChars, "character"))
                     .and("fraction", own.fraction());
@@ -101,14 +121,37 @@ public final class CleaningReport {
         failed++;
     }
 
-    /** Renders the page, which is self-contained and has no scripts. */
+    /** Renders the page without the section on the topic filter. It is self-contained and has no scripts. */
     public String html() {
+        return Html.page(TITLE, "cleaning", view());
+    }
+
+    /**
+     * Renders the self-contained page. If the model filters by topic, the user can tick articles and save their ids.
+     *
+     * @param model the model that cleaned the articles
+     * @param command the command that gets ticked articles back
+     * @return the page
+     */
+    public String html(Model model, RerunCommand command) {
+        return model.topicModel()
+                .filter(any -> model.judgesSubject())
+                .map(filter ->
+                        Html.interactivePage(TITLE, "cleaning", view().and("topic", topic.view(filter, command))))
+                .orElseGet(this::html);
+    }
+
+    private View view() {
         List<List<String>> outcomeRows = new ArrayList<>();
         outcomes.forEach((outcome, count) -> outcomeRows.add(List.of(describe(outcome), Figures.count(count))));
+        if (totals.offTopic > 0) {
+            outcomeRows.add(List.of("dropped as off-topic", Figures.count(totals.offTopic)));
+        }
         List<View> frequent = top(lines, count -> count).stream()
                 .map(line -> View.of("text", line.getKey()).and("count", Figures.count(line.getValue())))
                 .toList();
-        View view = View.of("total", Figures.count(totals.articles, "article"))
+        return View.of("total", Figures.count(totals.articles, "article"))
+                .and("offTopic", totals.offTopic == 0 ? "" : Figures.count(totals.offTopic))
                 .and("removed", Figures.count(totals.removed))
                 .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
                 .and("fraction", totals.fraction())
@@ -121,9 +164,8 @@ public final class CleaningReport {
                 .and(
                         "groups",
                         List.of(
-                                group("Articles with the most text removed", shortened),
-                                group("Longest articles removed entirely", emptied)));
-        return Html.page("Parasift cleaning report", "cleaning", view);
+                                group("Articles with the most boilerplate", shortened),
+                                group("Longest articles removed entirely as boilerplate", emptied)));
     }
 
     private static String tracked(Map<String, ?> counts, String name) {
@@ -178,7 +220,8 @@ public final class CleaningReport {
             rest.values().forEach(others::add);
             rows.add(others.row(OTHER));
         }
-        return View.table(List.of("site", "articles", "paragraphs removed", "text removed"), rows);
+        return View.table(
+                List.of("site", "articles", "paragraphs removed", "text removed", "off-topic articles"), rows);
     }
 
     private static <V> List<Map.Entry<String, V>> top(Map<String, V> counts, ToLongFunction<V> size) {
@@ -200,7 +243,7 @@ public final class CleaningReport {
         return switch (outcome) {
             case USUAL -> "at least half kept";
             case MOSTLY_DROPPED -> "more than half removed";
-            case EMPTIED -> "removed entirely";
+            case EMPTIED -> "removed entirely as boilerplate";
             case KEPT_WHOLE -> "kept whole: too little would remain";
             case UNKNOWN_LANGUAGE -> "kept: unsupported language";
             case ERROR_PAGE -> "removed: error or access-check page";

@@ -8,7 +8,7 @@ import org.parasift.classify.ArticleCleaner;
 
 class CleaningReportTest {
     private final ArticleCleaner cleaner =
-            ArticleCleaner.builtIn().keep("talks").drop("advert");
+            ArticleCleaner.builtIn().anySubject().keep("talks").drop("advert");
     private final CleaningReport report = new CleaningReport();
 
     @Test
@@ -38,7 +38,7 @@ class CleaningReportTest {
             report.add("a" + i, "site" + i, cleaner.clean(text.toString()));
         }
         assertThat(report.html())
-                .contains("Common advert <small>× 209", "too low by at most 1,", "(all others)</th><td>180</td>")
+                .contains("Common advert</bdi> <small>× 209", "too low by at most 1,", "(all others)</th><td>180</td>")
                 .hasSizeLessThan(200_000);
     }
 }

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.train.TrainRun;
 
 /**
- * The page in a real browser. A page of ours holds the report in a frame as wide as a phone, then as a screen, and measures it;
- * both come from a server that writes down what is asked for. One report is looked at in light colours, the other in dark ones.
+ * Tests the training report in a real browser. A test page measures it in a frame at phone and desktop width, and a local server
+ * records all requests.
  */
 class ReportInBrowserTest {
     private static final String MEASURE = """
@@ -90,7 +90,8 @@ class ReportInBrowserTest {
 
     private void measure(Report report, boolean learning, boolean dark) throws IOException, InterruptedException {
         Optional<Path> browser = browser();
-        assumeTrue(browser.isPresent(), "no chromium on the PATH: the report is not tried in a browser");
+        assumeTrue(browser.isPresent() || System.getenv("CI") != null, "no chromium on the PATH");
+        assertThat(browser).as("chromium on the PATH").isPresent();
         byte[] page = report.html().getBytes(StandardCharsets.UTF_8);
         Map<String, byte[]> files = Map.of("/", MEASURE.getBytes(StandardCharsets.UTF_8), "/report.html", page);
         ConcurrentLinkedQueue<String> asked = new ConcurrentLinkedQueue<>();

@@ -38,6 +38,7 @@ import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.train.report.CleaningReport;
+import org.parasift.train.report.ReportedArticle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -138,11 +139,13 @@ public final class CleanCommand extends BaseCommand {
     @Mixin
     private final ReportOption report = new ReportOption();
 
-    private record Cleaned(@Nullable CleanedArticle result, Supplier<Entry> entry) {}
+    private record Cleaned(
+            @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {}
 
     private final CleaningReport summary = new CleaningReport();
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
     private @Nullable Rejects rejects;
+    private boolean replacedInput;
 
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
@@ -165,6 +168,7 @@ public final class CleanCommand extends BaseCommand {
                         .filter(file -> Files.isRegularFile(file) && OverwriteGuard.same(file, Path.of(first)))
                         .isPresent();
         if (inPlace) {
+            replacedInput = true;
             Optional<String> obstacle = InPlaceCleaning.obstacle(first, input.readOptions(), to, false);
             check(obstacle.isEmpty(), first + ": -o would overwrite the input, and " + obstacle.orElse(""));
             check(
@@ -210,7 +214,8 @@ public final class CleanCommand extends BaseCommand {
         console.out().flush();
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
-            report.write(console, summary.html());
+            boolean piped = !elsewhere || input.names().contains("-");
+            report.write(console, summary.html(read, Rerun.of(spec, replacedInput, piped)));
         }
         return code;
     }
@@ -264,7 +269,7 @@ public final class CleanCommand extends BaseCommand {
             public void write(Document document, Cleaned cleaned) throws IOException {
                 Entry entry = cleaned.entry().get();
                 emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
-                finish(cleaner, document, cleaned.result());
+                finish(cleaner, document, cleaned);
             }
 
             @Override
@@ -331,14 +336,14 @@ public final class CleanCommand extends BaseCommand {
         DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
-                        ? new Cleaned(null, () -> new Entry("", ""))
+                        ? new Cleaned(null, null, () -> new Entry("", ""))
                         : clean(cleaner, newRecords(), document, into.name(document)),
                 new DocumentRun.Sink<Cleaned>() {
                     @Override
                     public void write(Document document, Cleaned done) throws IOException {
                         Entry cleaned = done.entry().get();
                         CleanedArticle result = done.result();
-                        finish(cleaner, document, result);
+                        finish(cleaner, document, done);
                         String name = into.name(document);
                         if (document instanceof Document.Text && !into.take(name)) {
                             run.fail(name + ": two records have this name (expected ids that differ)");
@@ -376,21 +381,23 @@ public final class CleanCommand extends BaseCommand {
     /** Runs on a worker thread and does everything that does not depend on the order of records. */
     private Cleaned clean(ArticleCleaner cleaner, CleanedRecords records, Document document, String file) {
         if (!(document instanceof Document.Text text)) {
-            return new Cleaned(null, () -> records.of((Document.Failed) document));
+            return new Cleaned(null, null, () -> records.of((Document.Failed) document));
         }
         CleanedArticle result = text.clean(cleaner);
-        if (removed != null || report.isWanted()) {
+        if (removed != null) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
+        ReportedArticle reported = report.isWanted() ? ReportedArticle.of(text, cleaner, result) : null;
         if (records.isSequential()) {
-            return new Cleaned(result, () -> records.of(text, result, file));
+            return new Cleaned(result, reported, () -> records.of(text, result, file));
         }
         Entry entry = records.of(text, result, file);
-        return new Cleaned(result, () -> entry);
+        return new Cleaned(result, reported, () -> entry);
     }
 
     /** Accounts for a record in input order. The result is null if the record failed or its file already existed. */
-    private void finish(ArticleCleaner cleaner, Document document, @Nullable CleanedArticle result) throws IOException {
+    private void finish(ArticleCleaner cleaner, Document document, Cleaned cleaned) throws IOException {
+        CleanedArticle result = cleaned.result();
         if (document instanceof Document.Text text) {
             if (result == null) {
                 finishedBefore(cleaner, document);
@@ -401,7 +408,7 @@ public final class CleanCommand extends BaseCommand {
                 rejects.write(text, result.isDroppedAsOffTopic(), guard);
             }
         }
-        addToReport(cleaner, document, result);
+        addToReport(cleaner, document, cleaned.reported());
     }
 
     /** Accounts for a record that an interrupted run has written. */
@@ -414,11 +421,11 @@ public final class CleanCommand extends BaseCommand {
     }
 
     /** Adds a record to the report, classifying it again if an interrupted run wrote it. */
-    private void addToReport(ArticleCleaner cleaner, Document document, @Nullable CleanedArticle result) {
+    private void addToReport(ArticleCleaner cleaner, Document document, @Nullable ReportedArticle reported) {
         if (!(document instanceof Document.Text text)) {
             summary.addFailure();
         } else if (report.isWanted()) {
-            summary.add(text.id(), text.site(), result == null ? text.clean(cleaner) : result);
+            summary.add(reported == null ? ReportedArticle.of(text, cleaner, text.clean(cleaner)) : reported);
         }
     }
 
@@ -431,6 +438,7 @@ public final class CleanCommand extends BaseCommand {
                 && OverwriteGuard.same(target, Path.of(source))
                 && InPlaceCleaning.obstacle(source, input.readOptions(), to, true)
                         .isEmpty();
+        replacedInput |= inPlace;
         return inPlace ? Optional.empty() : conflict;
     }
 }

@@ -48,9 +48,9 @@ public final class ReportOption {
     }
 
     /** Returns the command line in shell syntax, without machine-specific folders. */
-    public static String command(CommandSpec verb) {
+    public static String command(CommandSpec command) {
         List<String> words = new ArrayList<>(List.of("parasift"));
-        verb.root().commandLine().getParseResult().originalArgs().forEach(word -> words.add(withoutFolders(word)));
+        command.root().commandLine().getParseResult().originalArgs().forEach(word -> words.add(withoutFolders(word)));
         return ShellWords.line(words);
     }
 

@@ -41,8 +41,31 @@ public final class Html {
 
     /** Wraps markup that is already escaped in a self-contained page. */
     public static String page(String title, String body) {
-        String style = "\n" + resource("plot.css") + resource("report.css");
-        return render("page", Map.of("title", title, "style", style, "styleHash", sha256(style), "body", body));
+        return page(title, body, "", "");
+    }
+
+    /** Renders a template inside a self-contained page, with the style sheet and the script of the same name. */
+    public static String interactivePage(String title, String template, Map<String, Object> view) {
+        return page(title, render(template, view), resource(template + ".css"), resource(template + ".js"));
+    }
+
+    private static String page(String title, String body, String extraStyle, String script) {
+        String style = "\n" + resource("plot.css") + resource("report.css") + extraStyle;
+        return render(
+                "page",
+                Map.of(
+                        "title",
+                        title,
+                        "style",
+                        style,
+                        "styleHash",
+                        sha256(style),
+                        "body",
+                        body,
+                        "script",
+                        script,
+                        "scriptHash",
+                        sha256(script)));
     }
 
     static String resource(String name) {
@@ -55,9 +78,9 @@ public final class Html {
         return out.toString();
     }
 
-    /** Returns the hash by which a Content-Security-Policy allows this style sheet. */
-    private static String sha256(String sheet) {
-        byte[] hash = Hashes.digest(sheet.getBytes(StandardCharsets.UTF_8));
+    /** Returns the hash by which a Content-Security-Policy allows a style sheet or script. */
+    private static String sha256(String source) {
+        byte[] hash = Hashes.digest(source.getBytes(StandardCharsets.UTF_8));
         return "sha256-" + Base64.getEncoder().encodeToString(hash);
     }
 

@@ -1,0 +1,61 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.parasift.cli.output.ShellWords;
+import org.parasift.train.report.RerunCommand;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Derives the command that the cleaning report shows from the user's own. */
+final class Rerun {
+    /** The page sets the threshold itself, and is the same for any number of threads and after resuming. */
+    private static final Set<String> OMITTED = Set.of("--topic-threshold", "--threads", "--resume", "--report");
+
+    private static final int MAX_LENGTH = 8000;
+
+    private Rerun() {}
+
+    /**
+     * Builds the command.
+     *
+     * @param inPlace whether the run overwrote an input
+     * @param piped whether it used standard input or output
+     */
+    static RerunCommand of(CommandSpec command, boolean inPlace, boolean piped) {
+        List<String> words = new ArrayList<>(List.of("parasift"));
+        Iterator<String> arguments =
+                command.root().commandLine().getParseResult().expandedArgs().iterator();
+        while (arguments.hasNext()) {
+            String word = arguments.next();
+            OptionSpec option = command.optionsMap().get(word.split("=", 2)[0]);
+            if (word.equals("--")) { // options could not be appended after it
+                arguments.forEachRemaining(name -> words.add(name.matches("(?s)-.+") ? "./" + name : name));
+            } else if (option == null || Stream.of(option.names()).noneMatch(OMITTED::contains)) {
+                words.add(word);
+            } else if (option.arity().min() > 0 && !word.contains("=") && arguments.hasNext()) {
+                arguments.next();
+            }
+        }
+        String line = ShellWords.line(words);
+        // A new name keeps the ids of an earlier round.
+        String file = "keep-ids.txt";
+        for (int round = 2; line.contains(file); round++) {
+            file = "keep-ids-" + round + ".txt";
+        }
+        boolean tooLong = line.length() > MAX_LENGTH;
+        String caveat = "";
+        if (inPlace) {
+            caveat = "This run replaced its input. Put the original back first, from a copy or with parasift restore.";
+        } else if (tooLong) {
+            caveat = "Replace … with the arguments of your run, which are too long to show.";
+        } else if (piped) {
+            caveat = "Add the pipes or redirections of your run.";
+        }
+        boolean customThreshold = command.commandLine().getParseResult().hasMatchedOption("--topic-threshold");
+        return new RerunCommand(tooLong ? "parasift clean …" : line, file, customThreshold, caveat);
+    }
+}

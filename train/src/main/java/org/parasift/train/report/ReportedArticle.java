@@ -1,0 +1,51 @@
+package org.parasift.train.report;
+
+import java.util.Optional;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Topic;
+import org.parasift.io.document.Document;
+
+/**
+ * An article for the {@link CleaningReport}.
+ *
+ * @param id the record's id
+ * @param site the site, or an empty string
+ * @param title the title, or an empty string
+ * @param cleaned the result of cleaning
+ * @param anyTopic the result without the topic filter, in which only boilerplate is removed
+ */
+public record ReportedArticle(String id, String site, String title, CleanedArticle cleaned, CleanedArticle anyTopic) {
+    /**
+     * Collects what the report needs. Call it on the thread that has just cleaned the article, which reuses its scores.
+     *
+     * @param document the record
+     * @param cleaner the cleaner that produced the result
+     * @param cleaned the result
+     * @return the article
+     */
+    public static ReportedArticle of(Document.Text document, ArticleCleaner cleaner, CleanedArticle cleaned) {
+        boolean filtered = cleaned.isDroppedAsOffTopic() || topic(cleaned).status() == Topic.Status.OFF_TOPIC;
+        CleanedArticle anyTopic = filtered ? document.clean(cleaner.with(ParagraphClassifier::anyTopic)) : cleaned;
+        anyTopic.removed();
+        String title = Optional.of(document.title())
+                .filter(field -> !field.isEmpty())
+                .or(() -> document.origin().page().map(page -> page.metadata().title()))
+                .orElse("");
+        return new ReportedArticle(document.id(), document.site(), title, cleaned, anyTopic);
+    }
+
+    Topic topic() {
+        return topic(cleaned);
+    }
+
+    /** Returns whether the topic filter removed text. A phrase rule may have kept some paragraphs. */
+    boolean isDropped() {
+        return cleaned.isDroppedAsOffTopic() || cleaned.removedCount() > anyTopic.removedCount();
+    }
+
+    private static Topic topic(CleanedArticle cleaned) {
+        return cleaned.topic().orElse(Topic.NOT_CHECKED);
+    }
+}

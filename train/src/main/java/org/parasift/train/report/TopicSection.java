@@ -1,0 +1,235 @@
+package org.parasift.train.report;
+
+import java.math.BigDecimal;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Topic;
+import org.parasift.classify.TopicModel;
+
+/** The part of the cleaning report for checking the topic filter: a histogram, other thresholds and the closest calls. */
+final class TopicSection {
+    private static final int BINS = 100;
+    private static final int BINS_PER_BAR = 2;
+    private static final double GAP = 0.002;
+    private static final List<String> ZONES = List.of("off", "unsure", "on");
+
+    /** The alternative thresholds, as bin boundaries. */
+    private static final List<Integer> THRESHOLDS = List.of(1, 2, 5, 10, 20, 30, 50, 70, 90);
+
+    private static final int MAX_DROPPED = 1000;
+    private static final int MAX_REVIEW = 500;
+    private static final int MAX_TITLE = 160;
+    private static final int MAX_LEAD = 280;
+    private static final int MAX_ID = 2048;
+
+    /** Shorter paragraphs, such as bylines and dates, are not used as the lead if a longer one exists. */
+    private static final int MIN_LEAD = 60;
+
+    private final long[] bins = new long[BINS];
+
+    /** The off-topic articles in each bin that were kept anyway. */
+    private final long[] exempt = new long[BINS];
+
+    private final Listing dropped = new Listing(MAX_DROPPED, -1);
+    private final Listing review = new Listing(MAX_REVIEW, 1);
+    private long onTopic;
+    private long notChecked;
+
+    private record Listed(double rank, long number, View view) {}
+
+    /** Counts articles and keeps those nearest the threshold. Ties go to the earlier article. */
+    private static final class Listing {
+        private final TreeSet<Listed> nearest =
+                new TreeSet<>(Comparator.comparingDouble(Listed::rank).thenComparingLong(Listed::number));
+        private final int limit;
+        private final int direction;
+        private long count;
+
+        Listing(int limit, int direction) {
+            this.limit = limit;
+            this.direction = direction;
+        }
+
+        void add(ReportedArticle article, double probability) {
+            count++;
+            if (nearest.size() < limit || direction * probability < nearest.last().rank) {
+                nearest.add(new Listed(direction * probability, count, describe(article, probability)));
+            }
+            if (nearest.size() > limit) {
+                nearest.pollLast();
+            }
+        }
+
+        View view(String name, String heading) {
+            return View.of("name", name)
+                    .and("heading", heading)
+                    .and("count", Figures.count(count))
+                    .and("truncated", count > limit ? Figures.count(limit) : "")
+                    .and("empty", count == 0)
+                    .and("articles", nearest.stream().map(Listed::view).toList());
+        }
+    }
+
+    void add(ReportedArticle article) {
+        Topic topic = article.topic();
+        if (topic.probability().isEmpty()) {
+            notChecked++;
+            return;
+        }
+        double probability = topic.probability().getAsDouble();
+        int bin = bin(probability);
+        bins[bin]++;
+        if (article.isDropped()) {
+            dropped.add(article, probability);
+        } else if (topic.status() == Topic.Status.OFF_TOPIC) {
+            exempt[bin]++;
+        } else if (topic.status() == Topic.Status.REVIEW) {
+            review.add(article, probability);
+        } else {
+            onTopic++;
+        }
+    }
+
+    /** Compares with the boundaries as the filter compares with a threshold, which multiplying by 100 does not. */
+    private static int bin(double probability) {
+        int bin = BINS - 1;
+        while (bin > 0 && probability < (double) bin / BINS) {
+            bin--;
+        }
+        return bin;
+    }
+
+    View view(TopicModel model, RerunCommand command) {
+        long exempted = Arrays.stream(exempt).sum();
+        boolean reviews = model.review() > model.threshold();
+        return View.of("dropped", Figures.count(dropped.count))
+                .and("review", Figures.count(review.count))
+                .and("onTopic", Figures.count(onTopic))
+                .and("exempt", exempted == 0 ? "" : Figures.count(exempted))
+                .and("notChecked", notChecked == 0 ? "" : Figures.count(notChecked))
+                .and("threshold", plain(model.threshold()))
+                .and("thresholdX", Figures.percent(model.threshold()))
+                .and("reviewBelow", reviews ? plain(model.review()) : "")
+                .and("reviewX", Figures.percent(model.review()))
+                .and("histogram", histogram(model))
+                .and("thresholds", thresholds(model.threshold(), command.customThreshold()))
+                .and(
+                        "lists",
+                        List.of(
+                                dropped.view("dropped", "Dropped articles"),
+                                review.view("review", "Articles under review")))
+                .and("command", command.line())
+                .and("idsFile", command.idsFile())
+                .and("thresholdOption", command.customThreshold() ? plain(model.threshold()) : "")
+                .and("caveat", command.caveat());
+    }
+
+    /** Heights are square roots, so that the few articles near the threshold remain visible beside the peaks at 0 and 1. */
+    private View histogram(TopicModel model) {
+        long[] counts = IntStream.range(0, BINS / BINS_PER_BAR)
+                .mapToLong(bar -> Arrays.stream(bins, bar * BINS_PER_BAR, (bar + 1) * BINS_PER_BAR)
+                        .sum())
+                .toArray();
+        long max = Arrays.stream(counts).reduce(1, Math::max);
+        double[] limits = {0, model.threshold(), Math.max(model.threshold(), model.review()), 1};
+        List<View> bars = new ArrayList<>();
+        for (int bar = 0; bar < counts.length; bar++) {
+            double from = (double) bar / counts.length;
+            double to = (bar + 1.0) / counts.length;
+            double height = Math.sqrt((double) counts[bar] / max);
+            // A bar that contains a threshold changes colour there.
+            for (int zone = 0; zone < ZONES.size(); zone++) {
+                double left = Math.max(from, limits[zone]);
+                double right = Math.min(to - GAP, limits[zone + 1]);
+                if (left < right && height > 0) {
+                    bars.add(View.of("x", Figures.percent(left))
+                            .and("width", Figures.percent(right - left))
+                            .and("y", Figures.percent(1 - height))
+                            .and("height", Figures.percent(height))
+                            .and("zone", ZONES.get(zone))
+                            .and(
+                                    "tip",
+                                    plain(from) + " to " + plain(to) + ": " + Figures.count(counts[bar], "article")));
+                }
+            }
+        }
+        List<View> ticks = new ArrayList<>();
+        for (long count = max; count > 0 && ticks.size() < 3; count /= 4) {
+            ticks.add(View.of("y", Figures.percent(1 - Math.sqrt((double) count / max)))
+                    .and("count", Figures.count(count)));
+        }
+        return View.of("bars", bars).and("ticks", ticks);
+    }
+
+    private List<View> thresholds(double current, boolean custom) {
+        long all = Arrays.stream(bins).sum() + notChecked;
+        TreeMap<Double, Long> kept = new TreeMap<>();
+        for (int boundary : THRESHOLDS) {
+            long below = IntStream.range(0, boundary)
+                    .mapToLong(bin -> bins[bin] - exempt[bin])
+                    .sum();
+            kept.put((double) boundary / BINS, all - below);
+        }
+        kept.put(current, all - dropped.count);
+        List<View> rows = new ArrayList<>();
+        kept.forEach((threshold, count) -> rows.add(View.of("value", plain(threshold))
+                .and("current", threshold == current)
+                .and("default", threshold == current && !custom)
+                .and("kept", Figures.count(count))
+                .and(
+                        "change",
+                        String.format(Locale.ROOT, "%+,d", count - all + dropped.count)
+                                .replace('-', '−'))));
+        return rows;
+    }
+
+    private static View describe(ReportedArticle article, double probability) {
+        CleanedArticle story = article.anyTopic();
+        List<String> paragraphs = IntStream.range(0, story.verdicts().size())
+                .filter(p -> !story.isRemoved(p)
+                        || story.removedCount() == story.verdicts().size())
+                .mapToObj(p -> story.original().text(p).strip())
+                .toList();
+        String title =
+                article.title().isBlank() ? paragraphs.get(0) : article.title().strip();
+        List<String> body = paragraphs.stream()
+                .filter(text -> !text.equals(title) || text.length() > MAX_TITLE)
+                .toList();
+        boolean hasProse = body.stream().anyMatch(text -> text.length() >= MIN_LEAD);
+        String lead = body.stream()
+                .dropWhile(text -> hasProse && text.length() < MIN_LEAD)
+                .limit(3)
+                .collect(Collectors.joining(" "));
+        // Percent-encoding carries the id exactly; HTML cannot contain every character.
+        return View.of(
+                        "key",
+                        article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8))
+                .and("id", shorten(article.id(), MAX_TITLE))
+                .and("site", shorten(article.site(), MAX_TITLE))
+                .and("title", shorten(title, MAX_TITLE))
+                .and("lead", shorten(lead, MAX_LEAD))
+                .and("exact", Double.toString(probability))
+                .and("probability", Figures.score(Math.floor(1000 * probability) / 1000));
+    }
+
+    private static String shorten(String text, int limit) {
+        if (text.length() <= limit) {
+            return text;
+        }
+        return text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
+    }
+
+    private static String plain(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+    }
+}
