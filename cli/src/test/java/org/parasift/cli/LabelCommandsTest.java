@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.command.ExitCode;
 
-/** The verbs {@code label} and {@code agree}. */
+/** Tests the commands {@code label} and {@code agree}. */
 class LabelCommandsTest {
     private static final String HEADER = "article,paragraph,label,kind,sure,site,text\n";
 
@@ -28,7 +28,7 @@ class LabelCommandsTest {
     }
 
     @Test
-    void agreeSaysHowFarAndOnWhatNot() throws IOException {
+    void agreeReportsKappaAndDisagreements() throws IOException {
         Path anna =
                 file("anna.csv", "a,0,on-topic,,yes,,Talks end\na,1,spam,promo,yes,,Sign up\na,2,spam,,yes,,More\n");
         Path ben = file("ben.csv", "a,0,on-topic,,yes,,Talks end\na,1,spam,,yes,,Sign up\na,2,on-topic,,yes,,More\n");
@@ -41,7 +41,7 @@ class LabelCommandsTest {
     }
 
     @Test
-    void twoFilesBecomeOneInWhichDisagreementsTeachNothing() throws IOException {
+    void mergingMarksDisagreementsAsUnsure() throws IOException {
         Path anna = file("anna.csv", "a,0,on-topic,,yes,,Talks end\na,1,spam,,yes,,More\nb,0,on-topic,,yes,,Strike\n");
         Path ben =
                 file("ben.csv", "c,0,spam,promo,yes,,Sign up\na,0,on-topic,,yes,,Talks end\na,1,on-topic,,yes,,More\n");
@@ -57,7 +57,7 @@ class LabelCommandsTest {
     }
 
     @Test
-    void whereTwoAgreeTheKindAndTheDoubtOfEitherAreKept() throws IOException {
+    void mergingKeepsKindsAndUncertainty() throws IOException {
         Path anna = file("anna.csv", "a,0,spam,,yes,,Sign up\na,1,on-topic,,yes,,Talks\na,2,,,,,More\n");
         Path ben = file("ben.csv", "a,0,spam,promo,yes,,Sign up\na,1,on-topic,,no,,Talks\na,2,spam,teaser,yes,,More\n");
         Path both = root.resolve("both.csv");
@@ -69,7 +69,7 @@ class LabelCommandsTest {
     }
 
     @Test
-    void spamOfTwoKindsIsListedAndHasNoneInTheCommonFile() throws IOException {
+    void conflictingKindsAreListedAndCleared() throws IOException {
         Path anna = file("anna.csv", "a,0,spam,promo,yes,,Sign up\na,1,on-topic,,yes,,Talks\n");
         Path ben = file("ben.csv", "a,0,spam,teaser,yes,,Sign up\na,1,on-topic,,yes,,Talks\n");
         Path both = root.resolve("both.csv");
@@ -81,7 +81,29 @@ class LabelCommandsTest {
     }
 
     @Test
-    void aModelWithoutWordsOfSitesCannotBeTaught() throws IOException {
+    void scoresOnAcceptedSuggestionsCarryAWarning() throws IOException {
+        String rows = "a,0,on-topic,,yes,,The talks ended.,yes\na,1,spam,,yes,,Sign up,\na,2,spam,,yes,,More,yes\n";
+        Path accepted = Files.writeString(root.resolve("a.csv"), HEADER.strip() + ",accepted_suggestion\n" + rows);
+        Path own = file("b.csv", rows.replaceAll("(?m),(yes)?$", ""));
+        Path report = root.resolve("r.html");
+        String warning = "2 of 3 labels are accepted model suggestions, so scores on them are not an independent test";
+        assertThat(Run.in(root, "", "evaluate", accepted, "--report", report).err())
+                .contains(warning);
+        assertThat(report).content().contains(warning);
+        assertThat(Run.in(root, "", "compare", "built-in", "built-in", accepted).err())
+                .contains(warning);
+        assertThat(Run.in(root, "", "evaluate", own).err()).doesNotContain("suggestion");
+
+        Path both = root.resolve("both.csv");
+        Run.in(root, "", "agree", accepted, accepted, "-o", both);
+        assertThat(both).hasSameTextualContentAs(accepted);
+        Path confirmed = root.resolve("confirmed.csv");
+        Run.in(root, "", "agree", accepted, own, "-o", confirmed);
+        assertThat(confirmed).hasSameTextualContentAs(own);
+    }
+
+    @Test
+    void labelRequiresANewsModel() throws IOException {
         Path linear = root.resolve("linear.psm");
         assertThat(Run.in(root, "", "train", Run.SEEDS, "--trainer", "logistic", "-o", linear)
                         .code())
@@ -92,7 +114,7 @@ class LabelCommandsTest {
     }
 
     @Test
-    void aKilledProgramHasLostNothing() throws IOException, InterruptedException {
+    void labelsSurviveAKilledProcess() throws IOException, InterruptedException {
         Path labels = root.resolve("site.csv");
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -128,7 +150,9 @@ class LabelCommandsTest {
         } finally {
             process.destroyForcibly().waitFor();
         }
-        assertThat(Files.readString(labels)).startsWith(HEADER).containsPattern("(?m)^[^,]+,1,spam,repeat,yes,");
+        assertThat(Files.readString(labels))
+                .startsWith(HEADER.strip() + ",accepted_suggestion\n")
+                .containsPattern("(?m)^[^,]+,1,spam,repeat,yes,");
         assertThat(Run.in(root, "", "evaluate", labels, "-m", root.resolve("site.psm"))
                         .out())
                 .contains("the model was trained on all of these articles");

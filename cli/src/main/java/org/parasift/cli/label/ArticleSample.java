@@ -12,20 +12,20 @@ import org.parasift.text.Article;
 
 /** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
 public final class ArticleSample {
-    private final int most;
+    private final int limit;
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Numbered> drawn = new ArrayList<>();
     private long seen;
 
     private record Numbered(long number, Labelling.Source source) {}
 
-    public ArticleSample(int most) {
-        this.most = most;
+    public ArticleSample(int limit) {
+        this.limit = limit;
     }
 
     public void add(Document.Text document) {
-        long place = seen < most ? seen : random.nextLong(seen + 1);
-        if (place < most) {
+        long place = seen < limit ? seen : random.nextLong(seen + 1);
+        if (place < limit) {
             Numbered one = new Numbered(seen, source(document));
             if (place < drawn.size()) {
                 drawn.set((int) place, one);

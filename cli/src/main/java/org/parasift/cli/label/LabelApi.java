@@ -7,21 +7,21 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Decision;
-import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.Verdict;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ShellWords;
-import org.parasift.text.Article;
 import org.parasift.train.adapt.DecisionChange;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
@@ -53,6 +53,7 @@ public final class LabelApi implements AutoCloseable {
     private final Path model;
     private final Output output;
     private final List<String> inputs;
+    private final boolean blind;
     private final Set<Integer> skipped = new HashSet<>();
     private final CountDownLatch end = new CountDownLatch(1);
 
@@ -71,6 +72,24 @@ public final class LabelApi implements AutoCloseable {
             Path model,
             Output output)
             throws IOException {
+        this(labelling, classifier, file, inputs, model, output, false);
+    }
+
+    /**
+     * Creates the API, optionally for labelling a test set.
+     *
+     * @param blind whether to show the articles in random order and without suggestions
+     */
+    public LabelApi(
+            Labelling labelling,
+            ParagraphClassifier classifier,
+            Path file,
+            List<String> inputs,
+            Path model,
+            Output output,
+            boolean blind)
+            throws IOException {
+        this.blind = blind;
         this.labelling = labelling;
         this.training = new SiteTraining(classifier, labelling.articles(), Set.copyOf(labelling.labelled()));
         this.file = file;
@@ -143,7 +162,7 @@ public final class LabelApi implements AutoCloseable {
                 return article;
             }
         }
-        for (int article : training.lesson().order()) {
+        for (int article : blind ? shuffled() : training.lesson().order()) {
             if (!labelling.isDone(article) && !without.contains(article)) {
                 return article;
             }
@@ -151,35 +170,43 @@ public final class LabelApi implements AutoCloseable {
         return -1;
     }
 
+    private List<Integer> shuffled() {
+        List<Integer> order =
+                new ArrayList<>(IntStream.range(0, labelling.size()).boxed().toList());
+        Collections.shuffle(order, new Random(1));
+        return order;
+    }
+
     private JsonNode article(int number) {
         List<Example> rows = labelling.rows(number);
-        Article article = rows.get(0).article();
-        String title = labelling.title(number);
-        ParagraphClassifier classifier = training.lesson().classifier().withTitle(() -> title);
-        List<Explanation> explanations = classifier.explain(article);
-        ParagraphReasons reasons = new ParagraphReasons(article, classifier.model());
         ObjectNode answer = JSON.createObjectNode();
         answer.put("article", number)
-                .put("id", article.id())
+                .put("id", rows.get(0).article().id())
                 .put("site", rows.get(0).site())
                 .put("done", labelling.isDone(number))
-                .put("title", title);
+                .put("title", labelling.title(number))
+                .put("blind", blind);
         ArrayNode paragraphs = answer.putArray("paragraphs");
+        if (blind) {
+            rows.forEach(
+                    row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
+            return answer;
+        }
+        Suggestions suggestions = suggestions(number);
+        answer.put("offTopic", suggestions.isOffTopic()).put("notice", suggestions.notice());
         for (Example row : rows) {
-            Explanation why = explanations.get(row.paragraph());
-            Verdict verdict = why.verdict();
-            double spam = verdict.probability(SPAM);
-            boolean drop = verdict.decision() == Decision.DROP;
-            ObjectNode paragraph = paragraphs
-                    .addObject()
-                    .put("text", row.text())
-                    .put("proposed", drop ? SPAM : ON_TOPIC)
-                    .put("probability", drop ? spam : 1 - spam)
-                    .put("doubt", Math.min(spam, 1 - spam) >= ParagraphReasons.DOUBT)
-                    .put("reason", reasons.of(why));
+            ObjectNode paragraph = paragraphs.addObject().put("text", row.text());
+            suggestions.describe(row.paragraph(), paragraph);
             given(paragraph, row);
         }
         return answer;
+    }
+
+    private Suggestions suggestions(int number) {
+        Example first = labelling.rows(number).get(0);
+        return new Suggestions(
+                first.configure(training.lesson().classifier()).withTitle(() -> labelling.title(number)),
+                first.article());
     }
 
     private static void given(ObjectNode paragraph, Example row) {
@@ -210,7 +237,12 @@ public final class LabelApi implements AutoCloseable {
     private JsonNode labelAll(JsonNode asked) throws IOException {
         int article = number(asked, "article", labelling.size());
         int paragraph = number(asked, "paragraph", labelling.rows(article).size());
-        labelling.labelAll(article, paragraph, labelOf(asked.path("label")));
+        String label = labelOf(asked.path("label"));
+        if (asked.has("story")) {
+            labelling.keepStory(article, paragraph, labelsOf(asked.path("story"), article));
+        } else {
+            labelling.labelAll(article, paragraph, label);
+        }
         teach();
         return changed(article, paragraph);
     }
@@ -225,15 +257,20 @@ public final class LabelApi implements AutoCloseable {
 
     private JsonNode finish(JsonNode asked) throws IOException {
         int article = number(asked, "article", labelling.size());
-        int paragraphs = labelling.rows(article).size();
-        List<String> shown = new ArrayList<>();
-        asked.path("shown").forEach(label -> shown.add(labelOf(label)));
-        if (shown.size() != paragraphs) {
-            throw new IllegalArgumentException(shown.size() + " labels for " + paragraphs + " paragraphs");
-        }
-        labelling.finish(article, number(asked, "paragraph", paragraphs), shown);
+        List<String> shown = labelsOf(asked.path("shown"), article);
+        labelling.finish(article, number(asked, "paragraph", shown.size()), shown, !blind);
         teach();
         return changed(article, 0);
+    }
+
+    private List<String> labelsOf(JsonNode asked, int article) {
+        int paragraphs = labelling.rows(article).size();
+        List<String> labels = new ArrayList<>();
+        asked.forEach(label -> labels.add(labelOf(label)));
+        if (labels.size() != paragraphs) {
+            throw new IllegalArgumentException(labels.size() + " labels for " + paragraphs + " paragraphs");
+        }
+        return labels;
     }
 
     private JsonNode undo() throws IOException {
@@ -268,6 +305,16 @@ public final class LabelApi implements AutoCloseable {
                 .put("lately", lesson.latest().articles())
                 .put("changedLately", lesson.latest().changed())
                 .put("paragraphs", lesson.latest().paragraphs());
+        List<Example> counted = labelling.labelled().stream()
+                .flatMap(number -> labelling.rows(number).stream())
+                .filter(Example::counts)
+                .toList();
+        state.put("labels", counted.size())
+                .put(
+                        "accepted",
+                        counted.stream()
+                                .filter(row -> row.metadata().accepted())
+                                .count());
         ArrayNode labelled = state.putArray("labelled");
         labelling.labelled().forEach(number -> labelled.addObject()
                 .put("article", number)
@@ -359,7 +406,9 @@ public final class LabelApi implements AutoCloseable {
     private String command() {
         List<String> words = new ArrayList<>(List.of("parasift", "clean", "-m", model.toString()));
         words.addAll(inputs);
-        words.addAll(List.of("--out-dir", "clean/"));
+        String table =
+                inputs.size() == 1 ? inputs.get(0).replaceFirst("\\.(csv|tsv|jsonl)(\\.\\w+)?$", ".clean.$1") : "";
+        words.addAll(table.isEmpty() || inputs.contains(table) ? List.of("--out-dir", "clean/") : List.of("-o", table));
         return ShellWords.line(words);
     }
 

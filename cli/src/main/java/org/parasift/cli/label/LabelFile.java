@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +37,10 @@ public final class LabelFile {
     private static final List<String> COLUMNS =
             List.of("article", "paragraph", "label", "kind", "sure", "site", "text");
 
-    private static final int LONGEST_HEADER = 4096;
+    /** Written only if a label is an accepted suggestion. */
+    private static final String ACCEPTED = "accepted_suggestion";
+
+    private static final int MAX_HEADER = 4096;
 
     private final Path path;
 
@@ -60,13 +65,14 @@ public final class LabelFile {
         String header = "";
         if (Files.isRegularFile(path)) {
             try (InputStream in = Files.newInputStream(path)) {
-                header = new String(in.readNBytes(LONGEST_HEADER), StandardCharsets.UTF_8);
+                header = new String(in.readNBytes(MAX_HEADER), StandardCharsets.UTF_8);
             }
         }
         TreeSet<String> others = new TreeSet<>(List.of(header.replaceFirst("(?s)[\r\n].*", "")
                 .replaceAll("[\uFEFF\"]", "")
                 .split("[,;\t|]", -1)));
         COLUMNS.forEach(others::remove);
+        others.remove(ACCEPTED);
         if (!others.isEmpty()) {
             throw new InputException(
                     path.toString(),
@@ -92,16 +98,24 @@ public final class LabelFile {
         }
         Map<String, List<Example>> next = new LinkedHashMap<>(rows);
         articles.forEach(own -> next.put(own.get(0).article().id(), List.copyOf(own)));
-        StringBuilder text = new StringBuilder(Csv.line(COLUMNS.toArray()));
-        next.values().forEach(own -> own.forEach(row -> text.append(line(row))));
+        List<Example> all = next.values().stream().flatMap(List::stream).toList();
+        List<String> header = new ArrayList<>(COLUMNS);
+        if (all.stream().anyMatch(row -> row.metadata().accepted())) {
+            header.add(ACCEPTED);
+        }
+        StringBuilder text = new StringBuilder(Csv.line(header.toArray()));
+        all.forEach(row -> text.append(Csv.line(Arrays.copyOf(cells(row), header.size()))));
         AtomicFile.writeToDisk(path, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         state = state();
         rows.putAll(next);
     }
 
-    private static String line(Example row) {
+    private static Object[] cells(Example row) {
         String sure = row.label().isEmpty() ? "" : row.sure().name().toLowerCase(Locale.ROOT);
-        return Csv.line(row.article().id(), row.paragraph(), row.label(), row.kind(), sure, row.site(), row.text());
+        String accepted = row.metadata().accepted() ? "yes" : "";
+        return new Object[] {
+            row.article().id(), row.paragraph(), row.label(), row.kind(), sure, row.site(), row.text(), accepted
+        };
     }
 
     /** Returns the file's name and SHA-256, or an empty map if it does not exist. */

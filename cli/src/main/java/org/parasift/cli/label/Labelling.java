@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
@@ -117,7 +118,7 @@ public final class Labelling {
     /** Labels a paragraph. The kind may be empty. Unsure labels are excluded from training and scoring. */
     public synchronized void label(int article, int paragraph, String label, String kind, Sure sure)
             throws IOException {
-        change(article, paragraph, with(articles.get(article), Map.of(paragraph, label), kind, sure));
+        change(article, paragraph, row -> row.paragraph() == paragraph ? labelled(row, label, kind, sure, false) : row);
     }
 
     /**
@@ -126,15 +127,18 @@ public final class Labelling {
      * @param paragraph the selected paragraph
      * @param shown the label displayed for each paragraph
      */
-    public synchronized void finish(int article, int paragraph, List<String> shown) throws IOException {
-        List<Example> rows = articles.get(article);
-        Map<Integer, String> missing = new HashMap<>();
-        for (Example row : rows) {
-            if (row.label().isEmpty()) {
-                missing.put(row.paragraph(), shown.get(row.paragraph()));
-            }
-        }
-        change(article, paragraph, with(rows, missing, "", Sure.YES));
+    public void finish(int article, int paragraph, List<String> shown) throws IOException {
+        finish(article, paragraph, shown, true);
+    }
+
+    /** Completes an article with the displayed labels, and records whether a model suggested them. */
+    synchronized void finish(int article, int paragraph, List<String> shown, boolean suggested) throws IOException {
+        change(
+                article,
+                paragraph,
+                row -> row.label().isEmpty()
+                        ? labelled(row, shown.get(row.paragraph()), "", Sure.YES, suggested)
+                        : row);
     }
 
     /** Gives every paragraph of an article the same label in one undoable step. Kinds are kept if the label is unchanged. */
@@ -142,21 +146,31 @@ public final class Labelling {
         change(
                 article,
                 paragraph,
-                articles.get(article).stream()
-                        .map(row -> row.labelled(label, row.label().equals(label) ? row.kind() : "", Sure.YES))
-                        .toList());
+                row -> labelled(row, label, row.label().equals(label) ? row.kind() : "", Sure.YES, false));
     }
 
-    private static List<Example> with(List<Example> rows, Map<Integer, String> labels, String kind, Sure sure) {
-        return rows.stream()
-                .map(row -> labels.containsKey(row.paragraph())
-                        ? row.labelled(labels.getOrDefault(row.paragraph(), ""), kind, sure)
-                        : row)
-                .toList();
+    /**
+     * Keeps the story of an article that the topic filter drops, in one undoable step. Each paragraph gets its own
+     * suggestion, unless the user labelled it individually.
+     */
+    synchronized void keepStory(int article, int paragraph, List<String> suggestions) throws IOException {
+        boolean allSpam =
+                articles.get(article).stream().allMatch(row -> row.label().equals("spam"));
+        change(
+                article,
+                paragraph,
+                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty())
+                        ? labelled(row, suggestions.get(row.paragraph()), "", Sure.YES, true)
+                        : row);
     }
 
-    private void change(int article, int paragraph, List<Example> rows) throws IOException {
+    private static Example labelled(Example row, String label, String kind, Sure sure, boolean accepted) {
+        return row.labelled(label, kind, sure).with(row.metadata().accepted(accepted));
+    }
+
+    private void change(int article, int paragraph, UnaryOperator<Example> edit) throws IOException {
         List<Example> before = articles.get(article);
+        List<Example> rows = before.stream().map(edit).toList();
         file.put(List.of(rows));
         articles.set(article, rows);
         steps.push(new Step(article, paragraph, before));

@@ -27,7 +27,7 @@ final class SiteTraining implements AutoCloseable {
     private static final long SEED = 1;
 
     /** Limits the articles searched for recurring lines. */
-    private static final int MOST_UNLABELLED = 200;
+    private static final int MAX_UNLABELLED = 200;
 
     /**
      * Holds the result of one adaptation.
@@ -57,7 +57,7 @@ final class SiteTraining implements AutoCloseable {
     /** Used only by the worker thread. */
     private @Nullable SiteAdapter adapter;
 
-    private final Lesson untaught;
+    private final Lesson original;
     private final AtomicReference<@Nullable Corpus> next = new AtomicReference<>();
     private volatile Future<?> last = CompletableFuture.completedFuture(null);
     private volatile Lesson lesson;
@@ -68,8 +68,8 @@ final class SiteTraining implements AutoCloseable {
         this.before = before;
         this.articles = List.copyOf(articles);
         List<Integer> order = LabellingOrder.of(before, this.articles, labelled);
-        this.untaught = new Lesson(0, before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, 0));
-        this.lesson = untaught;
+        this.original = new Lesson(0, before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, 0));
+        this.lesson = original;
     }
 
     /** Returns the number of paragraphs in all articles. */
@@ -101,7 +101,7 @@ final class SiteTraining implements AutoCloseable {
     private void learnNext() {
         Corpus labelled = next.getAndSet(null);
         if (labelled == null) {
-            return; // learned already, in place of earlier ones
+            return; // an earlier task took these labels
         }
         try {
             lesson = learn(labelled);
@@ -118,11 +118,11 @@ final class SiteTraining implements AutoCloseable {
 
     private Lesson learn(Corpus labelled) {
         if (labelled.articles().isEmpty()) {
-            return untaught;
+            return original;
         }
         SiteAdapter site = adapter;
         if (site == null) {
-            site = new SiteAdapter(before.model(), some());
+            site = new SiteAdapter(before.model(), sample());
             adapter = site;
         }
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));
@@ -142,8 +142,8 @@ final class SiteTraining implements AutoCloseable {
     }
 
     /** Returns an even sample of the articles. */
-    private List<Article> some() {
-        int size = Math.min(MOST_UNLABELLED, articles.size());
+    private List<Article> sample() {
+        int size = Math.min(MAX_UNLABELLED, articles.size());
         return IntStream.range(0, size)
                 .mapToObj(i -> articles.get((int) ((long) i * articles.size() / size)))
                 .toList();

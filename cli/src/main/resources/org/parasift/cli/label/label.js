@@ -98,11 +98,15 @@ async function show(next, at = 0) {
   by('place').textContent = [article.site, article.id, article.done ? 'labelled' : ''].filter(Boolean).join(' · ');
   by('title').textContent = article.title;
   by('title').hidden = !article.title;
+  by('notice').textContent = article.blind ? 'Test set: drop the boilerplate yourself. Enter keeps the other paragraphs.' : article.notice;
+  by('notice').hidden = !by('notice').textContent;
+  by('keep-all').firstChild.data = article.offTopic ? 'Keep story ' : 'Keep all ';
   article.paragraphs.forEach((paragraph, i) => {
     const row = make('div', 'paragraph');
     row.id = 'p' + i;
     row.setAttribute('role', 'option');
     row.append(make('div', 'text', paragraph.text), make('div', 'note'));
+    row.firstChild.dir = 'auto';
     row.addEventListener('click', () => move(() => row.isConnected && choose(i)));
     list.append(row);
     draw(i);
@@ -112,14 +116,25 @@ async function show(next, at = 0) {
   list.focus({ preventScroll: true });
 }
 
+// Once the user keeps any paragraph of an off-topic article, the others get their own suggestions.
+function suggestion(paragraph) {
+  const storyKept = paragraph.own && article.paragraphs.some(other => other.label === 'on-topic' && other.sure);
+  return storyKept ? paragraph.own : paragraph;
+}
+
+function shown(paragraph) {
+  return paragraph.label || suggestion(paragraph).proposed;
+}
+
 function draw(i) {
   const paragraph = article.paragraphs[i];
+  const suggested = suggestion(paragraph);
   const row = by('p' + i);
   const given = paragraph.label !== '';
-  const label = paragraph.label || paragraph.proposed;
+  const label = shown(paragraph);
   const unsure = given && !paragraph.sure;
   row.dataset.label = label;
-  row.className = 'paragraph ' + (unsure ? 'unsure' : given ? 'given' : paragraph.doubt ? 'open doubt' : 'open');
+  row.className = 'paragraph ' + (unsure ? 'unsure' : given ? 'given' : suggested.doubt ? 'open doubt' : 'open');
   const verb = label === 'spam' ? 'drop' : 'keep';
   const note = row.querySelector('.note');
   note.replaceChildren();
@@ -128,11 +143,11 @@ function draw(i) {
     note.append(make('strong', '', 'unsure'));
   } else if (given) {
     note.append(make('strong', '', (label === 'spam' ? 'dropped' : 'kept') + (paragraph.kind ? ' · ' + paragraph.kind : '')));
-  } else {
-    const plain = label !== 'spam' && !paragraph.doubt;
+  } else if (!article.blind) {
+    const plain = label !== 'spam' && !suggested.doubt;
     note.classList.toggle('plain', plain);
-    note.append(make(plain ? 'span' : 'strong', '', verb + '? '), Math.floor(100 * paragraph.probability) + '%');
-    if (!plain || i === chosen) note.append(make('span', 'why', paragraph.reason));
+    note.append(make(plain ? 'span' : 'strong', '', verb + '? '), Math.floor(100 * suggested.probability) + '%');
+    if (!plain || i === chosen) note.append(make('span', 'why', suggested.reason));
   }
 }
 
@@ -148,10 +163,8 @@ function choose(i, scroll = true) {
 }
 
 function take(answer) {
-  answer.paragraphs.forEach((given, i) => {
-    Object.assign(article.paragraphs[i], given);
-    draw(i);
-  });
+  answer.paragraphs.forEach((given, i) => Object.assign(article.paragraphs[i], given));
+  answer.paragraphs.forEach((_, i) => draw(i));
   state(answer.state);
 }
 
@@ -167,14 +180,14 @@ async function label(name, kind = '', sure = true) {
 
 async function labelAll(name) {
   if (!article) return;
-  take(await ask('label-all', { article: article.article, paragraph: chosen, label: name }));
-  say('Whole article ' + (name === 'spam' ? 'dropped' : 'kept') + '. Press Enter for the next one, or Z to undo.');
+  const story = article.offTopic && name !== 'spam' ? article.paragraphs.map(paragraph => paragraph.own.proposed) : undefined;
+  take(await ask('label-all', { article: article.article, paragraph: chosen, label: name, story }));
+  say((story ? 'Story ' : 'Whole article ') + (name === 'spam' ? 'dropped' : 'kept') + '. Press Enter for the next one, or Z to undo.');
 }
 
 async function finish() {
   if (!article) return;
-  const shown = article.paragraphs.map(paragraph => paragraph.label || paragraph.proposed);
-  const answer = await ask('finish', { article: article.article, paragraph: chosen, shown });
+  const answer = await ask('finish', { article: article.article, paragraph: chosen, shown: article.paragraphs.map(shown) });
   state(answer.state);
   await show(await ask('next'));
   say(article ? count(answer.state.done, 'article') + ' done. Next article, ' + count(article.paragraphs.length, 'paragraph') : 'All articles are done');
@@ -202,7 +215,7 @@ async function skip() {
 
 function doubtful() {
   if (!article) return;
-  const after = article.paragraphs.findIndex((paragraph, i) => i > chosen && (paragraph.label ? !paragraph.sure : paragraph.doubt));
+  const after = article.paragraphs.findIndex((paragraph, i) => i > chosen && (paragraph.label ? !paragraph.sure : suggestion(paragraph).doubt));
   if (after >= 0) {
     choose(after);
   } else {
@@ -218,7 +231,7 @@ const ACTIONS = {
   d: () => inTurn(() => label('spam')),
   a: () => inTurn(() => labelAll('on-topic')),
   x: () => inTurn(() => labelAll('spam')),
-  u: () => inTurn(() => article && label(article.paragraphs[chosen].label || article.paragraphs[chosen].proposed, '', false)),
+  u: () => inTurn(() => article && label(shown(article.paragraphs[chosen]), '', false)),
   z: () => inTurn(undo),
   s: () => inTurn(skip),
   t: () => toggle(),
@@ -268,13 +281,16 @@ function state(now) {
   const figure = now.figure;
   by('figure').hidden = !figure;
   if (figure) {
-    const range = figure.known ? ' (' + digits(figure.low) + ' to ' + digits(figure.high) + ')' : '';
-    by('figure').textContent = 'F1 ' + digits(figure.after) + range + ' on held-out articles';
+    // An interval would suggest a measured accuracy, but accepted suggestions agree with the model by construction.
+    const range = figure.known && !now.accepted ? ' (' + digits(figure.low) + ' to ' + digits(figure.high) + ')' : '';
+    by('figure').textContent = 'F1 ' + digits(figure.after) + range + (now.accepted ? ' on accepted suggestions: not a test' : ' on held-out articles');
     by('sentence').textContent = 'Cross-validated on ' + count(figure.articles, 'article')
       + ', spam F1 is ' + digits(figure.after) + range
-      + '. The original model scores ' + digits(figure.before) + '.';
+      + '. The original model scores ' + digits(figure.before) + '.'
+      + (now.accepted ? ' This is not an independent test: ' + now.accepted.toLocaleString('en') + ' of ' + count(now.labels, 'label')
+        + ' are suggestions that you accepted. To measure accuracy, label other articles with --blind.' : '');
     if (!curve.length || curve[curve.length - 1].articles !== now.learned) {
-      curve.push({ ...figure, articles: now.learned });
+      curve.push({ ...figure, known: figure.known && !now.accepted, articles: now.learned });
       plot();
     }
   } else {
@@ -356,7 +372,7 @@ async function tryIt() {
       const table = make('table', 'figures');
       const head = make('thead');
       const names = make('tr');
-      names.append(make('th', '', 'Held-out articles'), make('th', '', 'Before'), make('th', '', 'After'));
+      names.append(make('th', '', tried.state.accepted ? 'Agreement with your labels' : 'Held-out articles'), make('th', '', 'Before'), make('th', '', 'After'));
       head.append(names);
       const row = make('tr');
       row.append(make('th', '', 'Spam F1'), make('td', '', digits(tried.state.figure.before)), make('td', '', digits(tried.state.figure.after)));

@@ -38,7 +38,7 @@ class LabelFileTest {
     }
 
     @Test
-    void everyStepIsInTheFileAndTheNextStartGoesOn() throws IOException {
+    void everyStepIsSavedAndResumed() throws IOException {
         Labelling first = open();
         first.label(0, 2, "spam", "teaser", Sure.YES);
         first.label(0, 1, "on-topic", "", Sure.NO);
@@ -52,7 +52,16 @@ class LabelFileTest {
     }
 
     @Test
-    void whatTrainReadsIsWhatWasLabelled() throws IOException {
+    void acceptedSuggestionsStayMarkedUntilTheyAreRelabelled() throws IOException {
+        Labelling first = open();
+        first.label(0, 0, "on-topic", "", Sure.YES);
+        first.finish(0, 0, List.of("on-topic", "on-topic", "spam"));
+        open().label(0, 2, "spam", "", Sure.YES);
+        assertThat(open().rows(0)).extracting(row -> row.metadata().accepted()).containsExactly(false, true, false);
+    }
+
+    @Test
+    void trainingReadsTheSavedLabels() throws IOException {
         Labelling labelling = open();
         labelling.finish(0, 0, List.of("on-topic", "on-topic", "spam"));
         labelling.label(1, 0, "on-topic", "", Sure.NO);
@@ -66,7 +75,7 @@ class LabelFileTest {
     }
 
     @Test
-    void undoGoesBackStepByStepAndIsInTheFileToo() throws IOException {
+    void undoRevertsOneStepAndIsSaved() throws IOException {
         Labelling labelling = open();
         labelling.label(0, 2, "spam", "", Sure.YES);
         labelling.label(0, 2, "spam", "promo", Sure.YES);
@@ -81,7 +90,7 @@ class LabelFileTest {
     }
 
     @Test
-    void columnsOfOthersAreNotLost() throws IOException {
+    void unknownColumnsAreRefused() throws IOException {
         Path other = Files.writeString(
                 folder.resolve("site.csv"), "article,paragraph,label,author,text\na,0,spam,Ann,Read more\n");
         assertThatThrownBy(() -> LabelFile.open(other))
@@ -92,7 +101,7 @@ class LabelFileTest {
     }
 
     @Test
-    void whatAnotherProgramWritesMeanwhileIsNotLost() throws IOException {
+    void concurrentChangesAreNotOverwritten() throws IOException {
         Labelling labelling = open();
         labelling.label(0, 0, "on-topic", "", Sure.YES);
         Labelling beside = open();
@@ -105,7 +114,7 @@ class LabelFileTest {
     }
 
     @Test
-    void anArticleStaysAsItWasLabelledWhenTheCrawlHasAnotherText() throws IOException {
+    void labelledTextWinsOverChangedInput() throws IOException {
         open().label(1, 0, "on-topic", "", Sure.YES);
         Article fresh = Article.of("strike", List.of("Strike ends"));
         Labelling later =

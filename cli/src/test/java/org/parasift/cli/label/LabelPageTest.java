@@ -1,22 +1,28 @@
 package org.parasift.cli.label;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.cli.Browser;
 import org.parasift.text.Article;
 
-/** A person's way through the page, in a real browser with real keys. */
+/** Tests the labelling page in a real browser. */
 class LabelPageTest {
     private static final String HOSTILE =
             "<img src=x onerror=\"document.title='owned'\"><script>document.title='owned'</script><b>&amp; bold";
+
+    private static final Article FOOTBALL = Article.of(
+            "story-1",
+            List.of(
+                    "The striker scored twice in the second half as United beat City 3-1 in the league on Saturday.",
+                    "The coach praised his goalkeeper, who saved a penalty in the last minute of the match.",
+                    "Sign up for our morning newsletter"));
 
     @TempDir
     Path folder;
@@ -37,12 +43,10 @@ class LabelPageTest {
     }
 
     @Test
-    void labelsGivenByKeysAreInTheFile() throws IOException, InterruptedException {
-        Optional<Path> program = Browser.program();
-        assumeTrue(program.isPresent(), "no chromium on the PATH: the page is not tried in a browser");
+    void keyboardLabelsAreSaved() throws IOException, InterruptedException {
         Path labels = folder.resolve("labels.csv");
         try (Served served = Served.start(labels, articles());
-                Browser browser = Browser.open(program.get(), folder, served.server.addressWithToken(), 360, 740)) {
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
             browser.await("document.querySelectorAll('.paragraph').length === 3");
             assertThat(browser.value("document.querySelector('#p1 .text').textContent"))
                     .isEqualTo(HOSTILE);
@@ -79,7 +83,9 @@ class LabelPageTest {
             browser.await("!document.getElementById('figure').hidden");
             assertThat(browser.value("document.getElementById('figure').textContent"))
                     .startsWith("F1 ")
-                    .endsWith(" on held-out articles");
+                    .endsWith(" on accepted suggestions: not a test");
+            assertThat(browser.value("document.getElementById('sentence').textContent"))
+                    .contains("not an independent test: 10 of 11 labels are suggestions that you accepted");
             browser.press("t");
             browser.value("document.getElementById('try').click()");
             browser.await(
@@ -97,12 +103,10 @@ class LabelPageTest {
     }
 
     @Test
-    void fastKeysAndClicksDoWhatTheySay() throws IOException, InterruptedException {
-        Optional<Path> program = Browser.program();
-        assumeTrue(program.isPresent(), "no chromium on the PATH: the page is not tried in a browser");
+    void rapidKeysAndClicksApplyInOrder() throws IOException, InterruptedException {
         Path labels = folder.resolve("labels.csv");
         try (Served served = Served.start(labels, articles().subList(0, 1));
-                Browser browser = Browser.open(program.get(), folder, served.server.addressWithToken(), 360, 740)) {
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
             browser.await("document.querySelectorAll('.paragraph').length === 3");
             browser.press("?");
             assertThat(browser.value("document.activeElement.textContent")).isEqualTo("Close");
@@ -143,11 +147,9 @@ class LabelPageTest {
 
     @Test
     void aWholeArticleIsLabelledAndUndoneInOneStep() throws IOException, InterruptedException {
-        Optional<Path> program = Browser.program();
-        assumeTrue(program.isPresent(), "no chromium on the PATH: the page is not tried in a browser");
         Path labels = folder.resolve("labels.csv");
         try (Served served = Served.start(labels, articles().subList(0, 1));
-                Browser browser = Browser.open(program.get(), folder, served.server.addressWithToken(), 360, 740)) {
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
             browser.await("document.getElementById('title')?.textContent === '<i>Title</i> of story-1'");
             browser.press("3");
             browser.press("x");
@@ -164,7 +166,48 @@ class LabelPageTest {
         }
     }
 
-    /** Number, label, kind and doubt of the paragraphs of the first article in the file. */
+    @Test
+    void keepingAnOffTopicStoryStillDropsItsBoilerplate() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        String suggested = "[...document.querySelectorAll('.paragraph')].map(row => row.dataset.label)";
+        try (Served served = Served.start(labels, List.of(FOOTBALL));
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("document.querySelectorAll('.paragraph').length === 3");
+            assertThat(browser.value(suggested)).isEqualTo("spam,spam,spam");
+            assertThat(browser.value("document.getElementById('keep-all').textContent"))
+                    .startsWith("Keep story");
+            browser.press("k");
+            browser.await("document.querySelector('#p0').classList.contains('given')");
+            assertThat(browser.value(suggested)).isEqualTo("on-topic,on-topic,spam");
+            browser.press("z");
+            browser.press("x");
+            browser.press("a");
+            browser.await("document.querySelectorAll('.given[data-label=on-topic]').length === 2");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,spam,,yes");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void blindLabellingShowsNoSuggestions() throws IOException, InterruptedException {
+        Path labels = folder.resolve("labels.csv");
+        try (Served served = Served.start(labels, List.of(FOOTBALL), true);
+                Browser browser = Browser.open(folder, served.server.addressWithToken(), 360, 740)) {
+            browser.await("document.querySelectorAll('.paragraph[data-label=on-topic]').length === 3");
+            assertThat(browser.value("[...document.querySelectorAll('.note')].map(note => note.textContent).join('')"))
+                    .isEmpty();
+            browser.press("ArrowDown");
+            browser.press("ArrowDown");
+            browser.press("d");
+            browser.press("Enter");
+            browser.await("document.querySelector('.welcome') !== null");
+            assertThat(rows(labels)).containsExactly("0,on-topic,,yes", "1,on-topic,,yes", "2,spam,,yes");
+            assertThat(labels).content().doesNotContain("accepted_suggestion");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    /** Returns the index, label, kind and certainty of the first three rows of the file. */
     private static List<String> rows(Path labels) throws IOException {
         return Files.readAllLines(labels).stream()
                 .skip(1)

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
 
-/** The page's program over a few articles, and questions to it that may break every rule of HTTP. */
+/** A labelling server over a few articles, and a raw HTTP client for it. */
 final class Served implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     final LabelServer server;
     final LabelApi api;
-    /** How many labelled paragraphs each model was adapted to that has been written. */
+    /** The number of labelled paragraphs in each saved model. */
     final List<String> models;
 
     private Served(LabelServer server, LabelApi api, List<String> models) {
@@ -30,7 +30,7 @@ final class Served implements AutoCloseable {
         this.models = models;
     }
 
-    /** What came back. */
+    /** An HTTP response. */
     record Reply(int status, String head, String body) {
         JsonNode json() throws IOException {
             return JSON.readTree(body);
@@ -39,6 +39,10 @@ final class Served implements AutoCloseable {
 
     /** Starts a server with the built-in model. */
     static Served start(Path labels, List<Article> articles) throws IOException {
+        return start(labels, articles, false);
+    }
+
+    static Served start(Path labels, List<Article> articles, boolean blind) throws IOException {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         Labelling labelling = new Labelling(
                 LabelFile.open(labels),
@@ -53,7 +57,8 @@ final class Served implements AutoCloseable {
                 labels,
                 List.of("my crawl/"),
                 Path.of("site.psm"),
-                model -> written.add(model.manifest().getOrDefault("adapted.labelled", "")));
+                model -> written.add(model.manifest().getOrDefault("adapted.labelled", "")),
+                blind);
         return new Served(LabelServer.start(api, 0), api, written);
     }
 
@@ -65,7 +70,7 @@ final class Served implements AutoCloseable {
         return URI.create(server.addressWithToken()).getFragment();
     }
 
-    /** The key that the token is good for. */
+    /** Exchanges the token for a key. */
     String key() throws IOException {
         return post("key", "", "{\"token\":\"" + token() + "\"}")
                 .json()
@@ -73,7 +78,7 @@ final class Served implements AutoCloseable {
                 .asText();
     }
 
-    /** A question as the page asks it. */
+    /** Sends a request as the page does. */
     Reply post(String question, String key, String body) throws IOException {
         return send("POST /api/" + question, headers(key), body);
     }
@@ -86,7 +91,7 @@ final class Served implements AutoCloseable {
         return headers;
     }
 
-    /** Any question. */
+    /** Sends any request. */
     Reply send(String line, Map<String, String> headers, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
         StringBuilder head = new StringBuilder(line + " HTTP/1.1\r\n");

@@ -20,7 +20,7 @@ import org.parasift.train.finetune.FineTuner;
  */
 public record Adaptation(Model model, int paragraphs, int sure, int recurring, int changed) {
     /** The minimum number of articles for a held-out comparison. */
-    public static final int LEAST_HELD_OUT = SiteAdapter.LEAST_HELD_OUT;
+    public static final int LEAST_HELD_OUT = SiteAdapter.MIN_HELD_OUT;
 
     /**
      * Checks whether a model can be adapted.

@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
@@ -22,22 +24,25 @@ import org.parasift.train.eval.Evaluation;
 /**
  * Orders articles so that a model learns the most from few labels. Articles come first if they contain many uncertain
  * paragraphs that are unlike those already chosen (greedy facility location). Articles that the model was trained on
- * come last, because they add little and cannot be used to evaluate it. The order is deterministic.
+ * come last, because they add little and cannot be used to evaluate it, followed only by those in unsupported languages, whose labels it
+ * cannot learn. The order is deterministic.
  */
 public final class LabellingOrder {
     private static final String SPAM = "spam";
 
     /** Paragraphs with less uncertainty are ignored. */
-    private static final double LEAST_DOUBT = 0.02;
+    private static final double MIN_DOUBT = 0.02;
 
     /** Limits the quadratic similarity matrix to the most uncertain paragraphs. */
-    private static final int MOST_PARAGRAPHS = 2000;
+    private static final int MAX_PARAGRAPHS = 2000;
 
     /** The number of articles chosen greedily. The rest follow by their last known gain. */
     private static final int CHOSEN = 60;
 
     private final List<Article> articles;
     private final List<Doubtful> paragraphs = new ArrayList<>();
+
+    private final Set<Integer> unsupported = new TreeSet<>();
 
     /** The cosine similarity of each pair of paragraphs. */
     private float[][] alike = new float[0][];
@@ -47,7 +52,7 @@ public final class LabellingOrder {
     }
 
     /** An uncertain paragraph with its unit-length word vector. */
-    @SuppressWarnings("ArrayRecordComponent") // rows of numbers for this class alone, which compares none
+    @SuppressWarnings("ArrayRecordComponent") // private, and never compared
     private record Doubtful(int article, double doubt, long[] keys, float[] values) {}
 
     /**
@@ -61,11 +66,12 @@ public final class LabellingOrder {
     public static List<Integer> of(ParagraphClassifier classifier, List<Article> articles, Set<Integer> labelled) {
         LabellingOrder order = new LabellingOrder(articles);
         // Paragraph labels do not train the topic filter, so its uncertainty is irrelevant.
-        order.findDoubt(ParagraphClassifier.of(classifier.model().anySubject()));
+        order.findDoubt(classifier.anyTopic());
         order.compare();
         Set<String> trainedOn = trainedOn(classifier.model(), articles);
         Set<Integer> last = IntStream.range(0, articles.size())
                 .filter(a -> !labelled.contains(a)
+                        && !order.unsupported.contains(a)
                         && trainedOn.contains(articles.get(a).id()))
                 .boxed()
                 .collect(Collectors.toSet());
@@ -83,19 +89,24 @@ public final class LabellingOrder {
         Page page = new Page();
         FeatureVector words = new FeatureVector();
         for (int a = 0; a < articles.size(); a++) {
-            List<Verdict> verdicts = classifier.classify(articles.get(a));
+            List<Verdict> verdicts = classifier.classify(articles.get(a)).stream()
+                    .filter(verdict -> verdict.basis() != Basis.UNKNOWN_LANGUAGE)
+                    .toList();
+            if (verdicts.isEmpty()) {
+                unsupported.add(a);
+            }
             page.open(articles.get(a), extractor.tokenizer());
             for (Verdict verdict : verdicts) {
                 double doubt = 1 - Math.abs(2 * verdict.probability(SPAM) - 1);
-                if (doubt >= LEAST_DOUBT) {
+                if (doubt >= MIN_DOUBT) {
                     extractor.bags(page, verdict.paragraph().index(), words);
                     paragraphs.add(doubtful(a, doubt, words));
                 }
             }
         }
         paragraphs.sort(Comparator.comparingDouble((Doubtful one) -> -one.doubt));
-        if (paragraphs.size() > MOST_PARAGRAPHS) {
-            paragraphs.subList(MOST_PARAGRAPHS, paragraphs.size()).clear();
+        if (paragraphs.size() > MAX_PARAGRAPHS) {
+            paragraphs.subList(MAX_PARAGRAPHS, paragraphs.size()).clear();
         }
     }
 
@@ -146,18 +157,19 @@ public final class LabellingOrder {
                 new ArrayList<>(IntStream.range(0, articles.size()).boxed().toList());
         open.removeAll(labelled);
         open.removeAll(last);
+        open.removeAll(unsupported);
         List<Integer> order = new ArrayList<>();
         double[] gain = new double[articles.size()];
         Arrays.fill(gain, Double.MAX_VALUE);
         while (!open.isEmpty() && order.size() < CHOSEN) {
             // Gains only decrease as articles are chosen, so earlier values are upper bounds.
-            double most = -1;
+            double max = -1;
             int best = open.get(0);
             for (int a : open) {
-                if (gain[a] > most) {
+                if (gain[a] > max) {
                     gain[a] = gain(own.get(a), known);
-                    best = gain[a] > most ? a : best;
-                    most = Math.max(most, gain[a]);
+                    best = gain[a] > max ? a : best;
+                    max = Math.max(max, gain[a]);
                 }
             }
             learn(own.get(best), known);
@@ -170,6 +182,7 @@ public final class LabellingOrder {
         last.stream()
                 .sorted(Comparator.comparingDouble((Integer a) -> -gain[a]).thenComparing(a -> a))
                 .forEach(order::add);
+        unsupported.stream().filter(a -> !labelled.contains(a)).forEach(order::add);
         return order;
     }
 

@@ -34,7 +34,7 @@ public final class SiteAdapter {
     private static final double CONFIDENT = 0.95;
 
     /** The minimum number of articles for a held-out comparison. */
-    static final int LEAST_HELD_OUT = 4;
+    static final int MIN_HELD_OUT = 4;
 
     private final Model model;
     private final ParagraphClassifier before;
@@ -101,12 +101,12 @@ public final class SiteAdapter {
      *
      * @param labelled articles with the model's labels
      * @param seed the random seed
-     * @return empty if fewer than {@value #LEAST_HELD_OUT} articles can be held out, counting near-duplicates as one
+     * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<HeldOut> heldOut(Corpus labelled, long seed) {
         Set<String> known = Set.copyOf(Evaluation.leaked(before, labelled));
         Split split = Split.withinSite(labelled.without(known), seed);
-        if (split.groups() < LEAST_HELD_OUT) {
+        if (split.groups() < MIN_HELD_OUT) {
             return Optional.empty();
         }
         List<Example> taught = labelled.counted().stream()

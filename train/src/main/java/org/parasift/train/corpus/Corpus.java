@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,6 +71,21 @@ public record Corpus(
      */
     public List<Example> counted() {
         return examples.stream().filter(Example::counts).toList();
+    }
+
+    /**
+     * Warns about labels that are accepted suggestions of the labelling page.
+     *
+     * @return the warning, or empty if there are none
+     */
+    public Optional<String> suggestionWarning() {
+        List<Example> rows = counted();
+        long accepted = rows.stream().filter(row -> row.metadata().accepted()).count();
+        return accepted == 0
+                ? Optional.empty()
+                : Optional.of(
+                        accepted + " of " + rows.size() + " labels are accepted model suggestions, so scores on them"
+                                + " are not an independent test (label a test set with 'parasift label --blind')");
     }
 
     /**

@@ -18,7 +18,7 @@ import org.parasift.train.io.Site;
  * @param sure how certain the label is
  * @param site the article's site, or an empty string
  * @param line the 1-based line where the row begins, or 0 if it is a whole file
- * @param metadata the other fields of the article's record that affect its classification
+ * @param metadata the other fields of the record
  */
 public record Example(
         Article article,
@@ -30,14 +30,25 @@ public record Example(
         long line,
         Metadata metadata) {
     /**
-     * The fields that cleaning reads besides the text.
+     * The fields that cleaning reads besides the text, and the origin of the label.
      *
      * @param title the article's title, or an empty string
      * @param site the site that fields such as {@code url} imply, or an empty string
+     * @param accepted whether the label is a model's suggestion that the user accepted in bulk
      */
-    public record Metadata(String title, String site) {
+    public record Metadata(String title, String site, boolean accepted) {
         /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
+
+        /** Creates the metadata of a label that is not an accepted suggestion. */
+        public Metadata(String title, String site) {
+            this(title, site, false);
+        }
+
+        /** Returns a copy with another origin of the label. */
+        public Metadata accepted(boolean isAccepted) {
+            return isAccepted == accepted ? this : new Metadata(title, site, isAccepted);
+        }
     }
 
     public Example {
@@ -65,6 +76,11 @@ public record Example(
     public Example labelled(String otherLabel, String otherKind, Sure otherSure) {
         boolean same = label.equals(otherLabel) && kind.equals(otherKind) && sure == otherSure;
         return same ? this : new Example(article, paragraph, otherLabel, otherKind, otherSure, site, line, metadata);
+    }
+
+    /** Returns a copy with other metadata. */
+    public Example with(Metadata other) {
+        return new Example(article, paragraph, label, kind, sure, site, line, other);
     }
 
     /** Returns a copy with another site. */

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -26,6 +27,7 @@ import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
+import org.parasift.train.io.TableRow;
 
 /**
  * Reads and validates the labelled rows of a file. Rows without a text or label are skipped and reported, or rejected
@@ -113,6 +115,7 @@ final class LabelledRows {
         boolean inOrder = columns.paragraph().isEmpty();
         ArticleRows articles = new ArticleRows(Long.MAX_VALUE, Long.MAX_VALUE, inOrder);
         Map<String, Example.Metadata> metadata = new HashMap<>();
+        Set<Long> accepted = new HashSet<>();
         for (DataRecord record = reader.next(); record != null; record = reader.next()) {
             inArticles = reader.inArticles();
             if (!record.wrong().isEmpty() && !inArticles) {
@@ -127,6 +130,9 @@ final class LabelledRows {
                 leaveOut(record, "no label", "a label in column " + quote(columns.label()), "");
             } else if (inArticles) {
                 articles.add(record);
+                if (reader.row().filter(LabelledRows::isAccepted).isPresent()) {
+                    accepted.add(record.number());
+                }
                 metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
             } else {
                 add(
@@ -140,9 +146,17 @@ final class LabelledRows {
             int paragraph = 0;
             Example.Metadata own = metadata.getOrDefault(article.article(), Example.Metadata.NONE);
             for (DataRecord record : records(article)) {
-                paragraph += add(record, article.article(), paragraph, own) ? 1 : 0;
+                paragraph += add(record, article.article(), paragraph, own.accepted(accepted.contains(record.number())))
+                        ? 1
+                        : 0;
             }
         }
+    }
+
+    /** Returns whether the labelling page marked a row as an accepted suggestion. */
+    private static boolean isAccepted(TableRow row) {
+        int column = row.header().names().indexOf("accepted_suggestion");
+        return column >= 0 && row.cell(column).equals("yes");
     }
 
     /** Finds the title and site of the last record with the code that cleaning uses. */

@@ -104,7 +104,12 @@ public record Report(
                                 + (corpus.plain() ? "" : " of " + Figures.count(articles(), "article")))
                 .and("drop", Figures.threshold(policy.drop()))
                 .and("review", policy.review() < policy.drop() ? Figures.threshold(policy.review()) : "")
-                .and("summary", new SummarySection(this).view().and("warnings", warnings))
+                .and(
+                        "summary",
+                        new SummarySection(this)
+                                .view()
+                                .and("warnings", warnings)
+                                .and("suggestions", corpus.suggestionWarning()))
                 .and("selection", selection.map(of -> new SelectionSection(of, model).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())

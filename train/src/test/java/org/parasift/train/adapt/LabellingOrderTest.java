@@ -17,7 +17,7 @@ class LabellingOrderTest {
     private static final String STORY =
             "Ministers of both countries said on Monday that the talks on the border had ended without a treaty.";
 
-    /** Nothing in it is in doubt. */
+    /** Has no uncertain paragraph. */
     private static final Article SURE = Article.of("sure", List.of(STORY));
 
     private static final Article MUG = Article.of("mug", List.of(STORY, "The mug of the week", "It is blue this time"));
@@ -41,7 +41,7 @@ class LabellingOrderTest {
     }
 
     @Test
-    void doubtComesFirstAndCopiesTeachNothingNew() {
+    void uncertainArticlesComeFirstAndCopiesLater() {
         assertThat(doubt(MUG)).isGreaterThan(0.05);
         assertThat(doubt(PUZZLE)).isGreaterThan(0.05);
         List<String> order = order(List.of(SURE, MUG, COPY, PUZZLE), Set.of());
@@ -50,6 +50,17 @@ class LabellingOrderTest {
                 .as("one of the two copies, and what is unlike them")
                 .contains("puzzle");
         assertThat(order.subList(0, 2)).doesNotContain("sure");
+    }
+
+    @Test
+    void unsupportedLanguagesComeLast() {
+        Article russian = Article.of(
+                "russian",
+                List.of(
+                        "Министры двух стран заявили в понедельник, что переговоры о границе завершились.",
+                        "Читайте также"));
+        assertThat(order(List.of(russian, SURE, MUG), Set.of())).containsExactly("mug", "sure", "russian");
+        assertThat(order(List.of(russian, SURE, MUG), Set.of(0))).containsExactly("mug", "sure");
     }
 
     @Test
@@ -71,7 +82,7 @@ class LabellingOrderTest {
     }
 
     @Test
-    void whatIsLabelledIsNotAskedAgainNorWhatIsLikeIt() {
+    void labelledArticlesAreExcludedAndTheirCopiesComeLater() {
         assertThat(order(List.of(SURE, MUG, COPY, PUZZLE), Set.of(1)))
                 .hasSize(3)
                 .doesNotContain("mug")

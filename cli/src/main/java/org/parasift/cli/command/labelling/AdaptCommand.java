@@ -46,7 +46,7 @@ import picocli.CommandLine.Parameters;
                   parasift adapt --unlabelled crawl/ labelled.csv -o site.psm
                   parasift adapt --unlabelled crawl.jsonl -o site.psm""")
 public final class AdaptCommand extends BaseCommand {
-    private static final int LEAST_ARTICLES = 5;
+    private static final int MIN_ARTICLES = 5;
 
     @Parameters(
             arity = "0..1",
@@ -88,12 +88,12 @@ public final class AdaptCommand extends BaseCommand {
         List<Article> articles = UnlabelledArticles.read(console, unlabelled).stream()
                 .map(RawArticle::article)
                 .toList();
-        if (articles.size() < LEAST_ARTICLES) {
+        if (articles.size() < MIN_ARTICLES) {
             throw new InputException(
                     String.join(", ", unlabelled),
                     0,
                     Figures.count(articles.size(), "article"),
-                    LEAST_ARTICLES + " or more");
+                    MIN_ARTICLES + " or more");
         }
         Corpus labelled = labels == null
                 ? Corpus.EMPTY

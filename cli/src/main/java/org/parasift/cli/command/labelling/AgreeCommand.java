@@ -140,7 +140,11 @@ public final class AgreeCommand extends BaseCommand {
                 kind = pair.hasTwoKinds() ? "" : one.kind().isEmpty() ? other.kind() : one.kind();
             }
             Sure sure = two && !(pair.isEqual() && pair.isSure()) ? Sure.NO : kept.sure();
-            rows.add(one.labelled(kept.label(), kind, sure).at(one.site().isEmpty() ? other.site() : one.site()));
+            boolean accepted =
+                    kept.metadata().accepted() && (!two || other.metadata().accepted());
+            rows.add(one.labelled(kept.label(), kind, sure)
+                    .with(one.metadata().accepted(accepted))
+                    .at(one.site().isEmpty() ? other.site() : one.site()));
         }
         return rows;
     }

@@ -37,13 +37,14 @@ import picocli.CommandLine.Option;
                 + " immediately. Run the same command again to resume.",
         footer = """
 
-                The most informative articles come first, and articles that the model was trained on come last. \
+                The most informative articles come first, and those in unsupported languages or that trained the model come last. \
                 The adapt, train and evaluate commands read the label file. \
                 The page is reachable only from this machine. Press Ctrl-C to stop.
 
                 Examples:
                   parasift label crawl/ -o mysite.csv
-                  parasift label crawl.jsonl.gz -o mysite.csv --any-subject
+                  parasift label other.csv -o test.csv --blind
+                  parasift label crawl.jsonl.gz -o mysite.csv --any-topic
                   parasift label crawl/ -o mysite.csv --no-browser --port 8123""")
 public final class LabelCommand extends BaseCommand {
     private static final String CSV = ".csv";
@@ -68,6 +69,11 @@ public final class LabelCommand extends BaseCommand {
             paramLabel = "N",
             description = "Load at most N articles, sampled at random (default: 500).")
     private int sample = 500;
+
+    @Option(
+            names = "--blind",
+            description = "Label a test set: show the articles in random order and without the model's suggestions.")
+    private boolean blind;
 
     @Option(names = "--port", paramLabel = "N", description = "Port to listen on (default: any free port).")
     private int port;
@@ -99,7 +105,8 @@ public final class LabelCommand extends BaseCommand {
                         labels,
                         input.names(),
                         adapted,
-                        result -> write(result, adapted, labels));
+                        result -> write(result, adapted, labels),
+                        blind);
                 LabelServer server = LabelServer.start(api, port)) {
             console.say("page      " + server.addressWithToken());
             boolean opened = !noBrowser && console.isTalkOnTerminal() && DesktopBrowser.open(server.addressWithToken());

@@ -82,6 +82,7 @@ public final class DataOptions extends ReadingOptions {
                 : CorpusReader.read(data, options);
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
         console.tell(corpus.notices(), corpus.replaced());
+        corpus.suggestionWarning().ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
         return corpus;
     }
 }

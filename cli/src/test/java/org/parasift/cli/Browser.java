@@ -1,4 +1,4 @@
-package org.parasift.cli.label;
+package org.parasift.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -21,11 +21,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 
-/** A page in a headless Chromium, driven by its DevTools protocol: real key presses, and what the page shows. */
-final class Browser implements AutoCloseable {
+/** Drives a page in headless Chromium through the DevTools protocol, with real key presses and clicks. */
+public final class Browser implements AutoCloseable {
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final long PATIENCE = 60;
+    private static final long TIMEOUT_SECONDS = 60;
 
     private final Process process;
     private final WebSocket socket;
@@ -42,26 +43,29 @@ final class Browser implements AutoCloseable {
                 .join();
     }
 
-    /** The browser of this machine, if there is one. */
-    static Optional<Path> program() {
+    /** Finds the browser. Without one, skips the test, or fails it if the variable {@code CI} is set. */
+    private static Path program() {
         for (String folder :
                 Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator, -1)) {
             for (String name : List.of("chromium", "chromium-browser", "google-chrome")) {
                 Path file = Path.of(folder, name);
                 if (!folder.isEmpty() && Files.isExecutable(file)) {
-                    return Optional.of(file);
+                    return file;
                 }
             }
         }
-        return Optional.empty();
+        if (System.getenv("CI") != null) {
+            throw new AssertionError("no chromium on the PATH");
+        }
+        return Assumptions.abort("no chromium on the PATH");
     }
 
-    /** Starts the program with a profile in a folder and opens a page. */
-    static Browser open(Path program, Path folder, String address, int width, int height)
+    /** Starts the browser with a profile in a folder and opens a page. */
+    public static Browser open(Path folder, String address, int width, int height)
             throws IOException, InterruptedException {
         Path profile = Files.createDirectories(folder.resolve("profile"));
         Process process = new ProcessBuilder(
-                        program.toString(),
+                        program().toString(),
                         "--headless",
                         "--no-sandbox",
                         "--disable-gpu",
@@ -78,7 +82,7 @@ final class Browser implements AutoCloseable {
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
         Path port = profile.resolve("DevToolsActivePort");
-        for (int i = 0; i < PATIENCE * 10 && (!Files.exists(port) || Files.size(port) == 0); i++) {
+        for (int i = 0; i < TIMEOUT_SECONDS * 10 && (!Files.exists(port) || Files.size(port) == 0); i++) {
             Thread.sleep(100);
         }
         List<String> lines = Files.readAllLines(port);
@@ -107,7 +111,7 @@ final class Browser implements AutoCloseable {
         size(width, height);
     }
 
-    void size(int width, int height) throws InterruptedException {
+    public void size(int width, int height) throws InterruptedException {
         call(
                 "Emulation.setDeviceMetricsOverride",
                 JSON.createObjectNode()
@@ -122,7 +126,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Prefers dark or light colours. */
-    void dark(boolean dark) throws InterruptedException {
+    public void dark(boolean dark) throws InterruptedException {
         ObjectNode media = JSON.createObjectNode();
         media.putArray("features")
                 .addObject()
@@ -132,7 +136,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Presses a key: a letter, a digit, or a name such as {@code Enter}. */
-    void press(String key) throws InterruptedException {
+    public void press(String key) throws InterruptedException {
         Map<String, Integer> codes = Map.of("Enter", 13, "ArrowDown", 40, "ArrowUp", 38, "Tab", 9);
         ObjectNode event = JSON.createObjectNode().put("type", "keyDown").put("key", key);
         event.put("windowsVirtualKeyCode", codes.getOrDefault(key, (int) Character.toUpperCase(key.charAt(0))));
@@ -145,8 +149,38 @@ final class Browser implements AutoCloseable {
         call("Input.dispatchKeyEvent", event.deepCopy().put("type", "keyUp").without("text"));
     }
 
-    /** The value of an expression on the page, as text. */
-    String value(String expression) throws InterruptedException {
+    /** Scrolls to an element and clicks its centre with the mouse. */
+    void click(String selector) throws InterruptedException {
+        String element = "document.querySelector(" + JSON.getNodeFactory().textNode(selector) + ")";
+        value(element + ".scrollIntoView({block: 'center'})");
+        String box = element + ".getBoundingClientRect()";
+        ObjectNode event = JSON.createObjectNode()
+                .put("x", Double.parseDouble(value(box + ".x + " + box + ".width / 2")))
+                .put("y", Double.parseDouble(value(box + ".y + " + box + ".height / 2")))
+                .put("button", "left")
+                .put("clickCount", 1);
+        call("Input.dispatchMouseEvent", event.deepCopy().put("type", "mousePressed"));
+        call("Input.dispatchMouseEvent", event.put("type", "mouseReleased"));
+    }
+
+    /** Types text into the focused field. */
+    void type(String text) throws InterruptedException {
+        call("Input.insertText", JSON.createObjectNode().put("text", text));
+    }
+
+    /** Clicks an element and waits until the browser has saved the given file. */
+    void download(String selector, Path file) throws InterruptedException {
+        call(
+                "Page.setDownloadBehavior",
+                JSON.createObjectNode().put("behavior", "allow").put("downloadPath", String.valueOf(file.getParent())));
+        click(selector);
+        for (int i = 0; i < TIMEOUT_SECONDS * 20 && file.toFile().length() == 0; i++) {
+            Thread.sleep(50);
+        }
+    }
+
+    /** Evaluates an expression on the page and returns it as text. */
+    public String value(String expression) throws InterruptedException {
         JsonNode answer = call(
                 "Runtime.evaluate",
                 JSON.createObjectNode()
@@ -159,8 +193,8 @@ final class Browser implements AutoCloseable {
     }
 
     /** Waits until an expression on the page is true. */
-    void await(String condition) throws InterruptedException {
-        for (int i = 0; i < PATIENCE * 20; i++) {
+    public void await(String condition) throws InterruptedException {
+        for (int i = 0; i < TIMEOUT_SECONDS * 20; i++) {
             if (value(condition).equals("true")) {
                 return;
             }
@@ -169,15 +203,15 @@ final class Browser implements AutoCloseable {
         throw new AssertionError("never true: " + condition + "; the page shows " + value("document.body.innerText"));
     }
 
-    void screenshot(Path file) throws IOException, InterruptedException {
+    public void screenshot(Path file) throws IOException, InterruptedException {
         String data = call("Page.captureScreenshot", JSON.createObjectNode().put("format", "png"))
                 .path("data")
                 .asText();
         Files.write(file, Base64.getDecoder().decode(data));
     }
 
-    /** What the browser has complained of: errors of scripts, and what the page's policy has refused. */
-    List<String> complaints() {
+    /** Returns the script errors and Content-Security-Policy violations so far. */
+    public List<String> complaints() {
         return complaints;
     }
 
@@ -190,7 +224,7 @@ final class Browser implements AutoCloseable {
         }
         socket.sendText(question.toString(), true).join();
         while (true) {
-            @Nullable JsonNode answer = answers.poll(PATIENCE, TimeUnit.SECONDS);
+            @Nullable JsonNode answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             if (answer == null) {
                 throw new AssertionError("the browser does not answer " + method);
             }
@@ -230,7 +264,7 @@ final class Browser implements AutoCloseable {
     public void close() throws IOException {
         socket.sendText("{\"id\":0,\"method\":\"Browser.close\"}", true).join();
         try {
-            if (!process.waitFor(PATIENCE, TimeUnit.SECONDS)) {
+            if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
                 process.descendants().forEach(ProcessHandle::destroyForcibly);
                 process.destroyForcibly().waitFor();
             }

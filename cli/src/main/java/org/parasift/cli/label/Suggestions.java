@@ -1,0 +1,96 @@
+package org.parasift.cli.label;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Verdict;
+import org.parasift.text.Article;
+import org.parasift.train.report.Context;
+import org.parasift.train.report.Wording;
+
+/** A model's suggested labels for the paragraphs of an article, with brief reasons. */
+final class Suggestions {
+    /** A paragraph is shown as uncertain if both labels have at least this probability. */
+    private static final double DOUBT = 0.1;
+
+    private static final int MAX_REASONS = 2;
+    private static final int MAX_QUOTE = 40;
+    private static final String SPAM = "spam";
+    private static final Context CONTEXT = new Context(Suggestions::beginning);
+
+    private final List<Verdict> verdicts;
+    private final boolean offTopic;
+    private final List<Explanation> withoutTopic;
+    private final IntFunction<List<String>> around;
+
+    Suggestions(ParagraphClassifier classifier, Article article) {
+        this.verdicts = classifier.classify(article);
+        this.offTopic = verdicts.stream().anyMatch(verdict -> isDropped(verdict) && verdict.basis() == Basis.SUBJECT);
+        this.withoutTopic = classifier.anyTopic().explain(article);
+        this.around = CONTEXT.of(article);
+    }
+
+    /** Returns whether the topic filter drops the article. */
+    boolean isOffTopic() {
+        return offTopic;
+    }
+
+    /** Returns what the user should know about the whole article, or an empty string. */
+    String notice() {
+        if (offTopic) {
+            return "The topic filter drops this article. If it is relevant, choose “Keep story”, which drops only its boilerplate.";
+        }
+        return verdicts.stream().allMatch(verdict -> verdict.basis() == Basis.UNKNOWN_LANGUAGE)
+                ? "The model cannot find or learn boilerplate in this language."
+                : "";
+    }
+
+    /** Writes a paragraph's suggestion. In an off-topic article, {@code own} has the one that applies if the story is kept. */
+    void describe(int paragraph, ObjectNode to) {
+        Explanation own = withoutTopic.get(paragraph);
+        put(own.verdict(), reason(own), offTopic ? to.putObject("own") : to);
+        if (offTopic) {
+            put(verdicts.get(paragraph), "the article appears to be off-topic", to);
+        }
+    }
+
+    private static void put(Verdict verdict, String reason, ObjectNode to) {
+        double spam = verdict.probability(SPAM);
+        to.put("proposed", isDropped(verdict) ? SPAM : "on-topic")
+                .put("probability", isDropped(verdict) ? spam : 1 - spam)
+                .put("doubt", Math.min(spam, 1 - spam) >= DOUBT)
+                .put("reason", reason);
+    }
+
+    private static boolean isDropped(Verdict verdict) {
+        return verdict.decision() == Decision.DROP;
+    }
+
+    /** Names the strongest feature families and, for a dropped paragraph, describes its surroundings. */
+    private String reason(Explanation why) {
+        boolean drop = isDropped(why.verdict());
+        double side = why.label().equals(SPAM) == drop ? 1 : -1;
+        String families = why.strongest(why.reasons().size()).stream()
+                .filter(reason ->
+                        side * reason.contribution() > 0 && !reason.feature().equals("bias"))
+                .map(reason -> Wording.subject(reason.feature()))
+                .distinct()
+                .limit(MAX_REASONS)
+                .collect(Collectors.joining(" and "));
+        List<String> seen = drop ? around.apply(why.verdict().paragraph().index()) : List.of();
+        return Stream.concat(Stream.of(families).filter(of -> !of.isEmpty()).map("based on "::concat), seen.stream())
+                .limit(MAX_REASONS)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String beginning(Article article, int paragraph) {
+        String text = article.text(paragraph);
+        return "“" + (text.length() > MAX_QUOTE ? text.substring(0, MAX_QUOTE) + "…" : text) + "”";
+    }
+}
