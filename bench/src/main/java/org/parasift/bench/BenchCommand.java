@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             AccuracyCommand.class,
             ArticlesCommand.class,
+            BlindCommand.class,
             EndToEndCommand.class,
             HtmlCommand.class,
             LabellingCommand.class,

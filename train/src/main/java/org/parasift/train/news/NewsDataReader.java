@@ -37,7 +37,7 @@ import org.parasift.train.io.Decompression;
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
  * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv} and {@code articles-raw.jsonl.gz}. It may contain
- * {@code fresh-articles.csv}, {@code fresh-pages.csv} and web pages in {@code html/}. Label files refer to its
+ * {@code fresh-articles.csv}, {@code fresh-pages.csv}, {@link RecentArticles} and web pages in {@code html/}. Label files refer to its
  * paragraphs by article ID and index.
  */
 public final class NewsDataReader {
@@ -55,7 +55,8 @@ public final class NewsDataReader {
     /** The label file whose rows replace labels in the data folder's own files. */
     private static final String REVISED = "revised.csv";
 
-    private static final List<String> WEB_PAGES = List.of("html/html-dev.jsonl.xz", "html/html-extra.jsonl.xz");
+    static final List<String> WEB_PAGES =
+            List.of("html/html-dev.jsonl.xz", "html/html-extra.jsonl.xz", "html/html-more.jsonl.xz");
 
     private final TreeMap<String, String> hashes = new TreeMap<>();
 
@@ -90,6 +91,9 @@ public final class NewsDataReader {
         raw.forEach(one -> sources.put(one.article().id(), new Source(one.article(), one.site())));
         pages.forEach(row -> sources.put(row.article().id(), new Source(row.article(), row.site())));
         labelled.addAll(fresh(folder.resolve("fresh-articles.csv")));
+        RecentArticles recent = RecentArticles.read(folder, labelFiles);
+        labelled.addAll(recent.english());
+        hashes.putAll(recent.hashes());
         Set<String> pageIds = pages.stream().map(row -> row.article().id()).collect(Collectors.toSet());
         List<Example> pagesRead = new ArrayList<>();
         Set<String> chosen = new HashSet<>();
@@ -127,14 +131,15 @@ public final class NewsDataReader {
                 .map(Example::text)
                 .collect(Collectors.toSet());
         return new NewsData(
-                labelled,
-                pagesRead,
-                raw,
-                headlines.stream().map(Example::text).toList(),
-                clickbait,
-                NewsData.clusters(labelled, pagesRead, raw),
-                chosen,
-                hashes);
+                        labelled,
+                        pagesRead,
+                        raw,
+                        headlines.stream().map(Example::text).toList(),
+                        clickbait,
+                        NewsData.clusters(labelled, pagesRead, raw),
+                        chosen,
+                        hashes)
+                .withoutSites(recent.testSites());
     }
 
     private void revise(List<Example> rows, Path file) throws IOException {
@@ -151,7 +156,7 @@ public final class NewsDataReader {
     /** An article that label files may name, and its site. */
     private record Source(Article article, String site) {}
 
-    private static void check(Path file, LabelTable.Row row, Article article) {
+    static void check(Path file, LabelTable.Row row, Article article) {
         int size = article.paragraphs().size();
         if (row.paragraph() >= size) {
             throw new InputException(file.toString(), row.line(), "paragraph " + row.paragraph(), "0 to " + (size - 1));

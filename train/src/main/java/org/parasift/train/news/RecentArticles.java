@@ -1,0 +1,123 @@
+package org.parasift.train.news;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Clusters;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Hashes;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.markup.LabelledPage;
+
+/**
+ * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of
+ * the test set or a near-duplicate of one of its articles.
+ *
+ * @param english the English training rows
+ * @param otherLanguages the training rows in other languages
+ * @param test the rows of the blind test set
+ * @param hashes the SHA-256 hash of every file read
+ */
+public record RecentArticles(
+        List<Example> english, List<Example> otherLanguages, List<Example> test, SortedMap<String, String> hashes) {
+    /** The file with the texts, in the data folder. */
+    public static final String FILE = "text-news.jsonl.xz";
+
+    /** The subfolder of the label folder that holds the labels. */
+    private static final String FOLDER = "recent";
+
+    private record Source(String text, String site) {}
+
+    /**
+     * Joins the labels with their texts.
+     *
+     * @param folder the data folder
+     * @param labels the project's label files
+     * @return the rows; none if the texts or the labels are missing
+     * @throws InputException if a label does not match a paragraph
+     * @throws IOException if a file cannot be read
+     */
+    public static RecentArticles read(Path folder, LabelFiles labels) throws IOException {
+        Path texts = folder.resolve(FILE);
+        Path in = labels.topicFolder().map(root -> root.resolve(FOLDER)).orElse(null);
+        SortedMap<String, String> hashes = new TreeMap<>();
+        if (in == null || !Files.isDirectory(in) || !Files.exists(texts)) {
+            return new RecentArticles(List.of(), List.of(), List.of(), hashes);
+        }
+        hashes.put(FILE, Hashes.sha256(Files.readAllBytes(texts)));
+        Map<String, Source> sources = new HashMap<>();
+        LabelledPage.readLines(texts, List.of("id", "site", "text"), json -> json)
+                .forEach(json -> sources.put(
+                        json.path("id").asText(),
+                        new Source(json.path("text").asText(), json.path("site").asText())));
+        List<Example> test = rows(in.resolve("test.csv"), sources, hashes);
+        return new RecentArticles(
+                without(test, rows(in.resolve("english.csv"), sources, hashes)),
+                without(test, rows(in.resolve("other-languages.csv"), sources, hashes)),
+                test,
+                hashes);
+    }
+
+    /** {@return the registered domains of the test set, which nothing may be trained on} */
+    public Set<String> testSites() {
+        return sites(test);
+    }
+
+    private static Set<String> sites(List<Example> rows) {
+        return rows.stream().map(Example::site).collect(Collectors.toSet());
+    }
+
+    private static List<Example> rows(Path file, Map<String, Source> sources, Map<String, String> hashes)
+            throws IOException {
+        LabelTable table = LabelTable.read(file);
+        hashes.put(FOLDER + "/" + file.getFileName(), table.hash());
+        Map<String, Article> articles = new HashMap<>();
+        List<Example> rows = new ArrayList<>();
+        for (LabelTable.Row row : table.rows()) {
+            Source source = sources.get(row.article());
+            if (source == null) {
+                throw new InputException(file.toString(), row.line(), "article " + row.article(), "an id in " + FILE);
+            }
+            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, source.text));
+            NewsDataReader.check(file, row, article);
+            String site = NewsDataReader.domain(source.site);
+            rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
+        }
+        return List.copyOf(rows);
+    }
+
+    /** Removes the rows that share a site with the test set, or an agency story. */
+    private static List<Example> without(List<Example> test, List<Example> rows) {
+        List<Article> articles = new ArrayList<>();
+        Example.byArticle(test).values().forEach(own -> articles.add(own.get(0).article()));
+        int tested = articles.size();
+        Example.byArticle(rows).values().forEach(own -> articles.add(own.get(0).article()));
+        int[] clusters = Clusters.of(articles, false);
+        Set<Integer> testClusters = new HashSet<>();
+        Set<String> copies = new HashSet<>();
+        for (int i = 0; i < clusters.length; i++) {
+            if (i < tested) {
+                testClusters.add(clusters[i]);
+            } else if (testClusters.contains(clusters[i])) {
+                copies.add(articles.get(i).id());
+            }
+        }
+        Set<String> sites = sites(test);
+        return rows.stream()
+                .filter(row -> !sites.contains(row.site())
+                        && !copies.contains(row.article().id()))
+                .toList();
+    }
+}
