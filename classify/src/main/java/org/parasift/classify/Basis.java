@@ -15,5 +15,7 @@ public enum Basis {
     /** Single sentences: a story sentence with boilerplate attached, or the sentences of a very long paragraph. */
     SENTENCES,
     /** The whole text is an error, bot-check or region-block page. */
-    ERROR_PAGE
+    ERROR_PAGE,
+    /** The shape, position and repetitions of a line in a language other than English; see {@link Model#withOtherLanguages}. */
+    LANGUAGE_NEUTRAL
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.StoryParts.Part;
 import org.parasift.classify.internal.tree.TreeNodes;
 
@@ -31,9 +32,9 @@ final class BlockScores {
     private final Part[] parts;
     private final boolean[] rescued;
 
-    BlockScores(MarkupModel model, WebPage page) {
+    BlockScores(MarkupModel model, PageTree page) {
         this.model = model;
-        MarkupRows own = MarkupRows.of(page);
+        MarkupRows own = MarkupRows.of(page, model.hasRoles());
         this.first = own.score(model.first());
         this.rows = own.secondStage(first);
         this.learned = first.clone();
@@ -46,7 +47,21 @@ final class BlockScores {
         for (int i = 0; i < story.length; i++) {
             story[i] = learned[i] < 0;
         }
-        this.parts = rows.parts(rescue(story));
+        this.parts = rows.parts(uses(FixedRule.ONLY_PROSE) ? rescue(story) : story);
+        for (int i = 0; i < parts.length && !model.omittedRules().isEmpty(); i++) {
+            if ((parts[i].isStory() || parts[i].isSpam()) && !uses(FixedRule.valueOf(parts[i].name()))) {
+                parts[i] = Part.NONE;
+            }
+        }
+    }
+
+    private boolean uses(FixedRule rule) {
+        return !model.omittedRules().contains(rule);
+    }
+
+    /** Returns whether any block is running text, without which a story cannot be located. */
+    boolean hasProse() {
+        return IntStream.range(0, learned.length).anyMatch(i -> rows.features().isRunningText(i, SENTENCE));
     }
 
     /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
@@ -81,7 +96,9 @@ final class BlockScores {
 
     /** Returns whether the markup says nothing about a block, as in text that was merely wrapped in paragraph tags. */
     boolean isUnmarked(int block) {
-        return parts[block] == Part.NONE && rows.features().isUnmarked(block);
+        return parts[block] == Part.NONE
+                && uses(FixedRule.UNMARKED_BLOCK)
+                && rows.features().isUnmarked(block);
     }
 
     /** Returns contributions that add up to the score. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.PlaceColumns;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
@@ -28,6 +29,7 @@ final class ContextScorer {
     private final int outputs;
     private final ContextColumns context = new ContextColumns();
     private final @Nullable LayoutColumns layout;
+    private final PlaceColumns place = new PlaceColumns();
     private final int width;
     private final Trees.Scratch firstScratch;
     private final Trees.Scratch secondScratch;
@@ -40,6 +42,9 @@ final class ContextScorer {
     private int paragraphs;
     /** Whether {@link #context} is that of the open text. */
     private boolean described;
+
+    /** Whether the open text has a layout, unlike a standalone text. */
+    private boolean isArticle;
 
     /** Whether {@link #secondScores} are those of the open text. */
     private boolean rescored;
@@ -67,16 +72,19 @@ final class ContextScorer {
         names.addAll(ContextColumns.names());
         if (LayoutColumns.applyTo(columns)) {
             names.addAll(LayoutColumns.NAMES);
+            names.addAll(PlaceColumns.NAMES);
         }
         return List.copyOf(names);
     }
 
-    /** Returns whether second-stage trees have the expected columns. Some stored models predate {@link VoiceColumns}. */
+    /** Returns whether second-stage trees have the expected columns. Stored models may lack the last groups. */
     static boolean accepts(List<String> columns, List<String> second) {
         List<String> all = names(columns);
+        int withoutPlace = all.size() - PlaceColumns.NAMES.size();
         return second.equals(all)
                 || (LayoutColumns.applyTo(columns)
-                        && second.equals(all.subList(0, all.size() - VoiceColumns.NAMES.size())));
+                        && (second.equals(all.subList(0, withoutPlace))
+                                || second.equals(all.subList(0, withoutPlace - VoiceColumns.NAMES.size()))));
     }
 
     /** Returns whether the text that was scored last is an error, bot-check or region-block page. */
@@ -89,13 +97,21 @@ final class ContextScorer {
         return layout == null ? "" : layout.storySentence(extractor, paragraph);
     }
 
-    /** Returns whether the second stage applies to the text that was read: a lone paragraph has no context. */
-    boolean hasContext() {
-        return paragraphs > 1 || isErrorPage();
+    /** Returns whether the second stage applies to the text that was read. Only models with {@link PlaceColumns} apply it to an article of one paragraph. */
+    boolean appliesSecond(Trees second) {
+        return paragraphs > 1 || isErrorPage() || (isArticle && readsPlaces(second));
+    }
+
+    /** Returns whether second-stage trees have {@link PlaceColumns}, which come last. */
+    static boolean readsPlaces(Trees second) {
+        return second.columns()
+                .get(second.columns().size() - 1)
+                .equals(PlaceColumns.NAMES.get(PlaceColumns.NAMES.size() - 1));
     }
 
     /** Starts another text, which has a layout if it was preprocessed with {@link Preprocessor#LAYOUT}. */
     void reset(@Nullable Layout next) {
+        isArticle = next != null;
         paragraphs = 0;
         rescored = false;
         described = false;
@@ -115,7 +131,7 @@ final class ContextScorer {
             double[] into) {
         read(extractor, page, trees, smoothing);
         System.arraycopy(first, paragraph * outputs, into, 0, outputs);
-        if (second.isPresent() && hasContext()) {
+        if (second.isPresent() && appliesSecond(second.get())) {
             scoreAgain(extractor, page, paragraph, second.get(), into);
         }
     }
@@ -132,7 +148,7 @@ final class ContextScorer {
 
     private void scoreSecondStage(FeatureExtractor extractor, Page page, Trees second) {
         if (layout != null) {
-            layout.setLegacy(second.columns().size() < width);
+            layout.setLegacy(second.columns().size() < width - PlaceColumns.NAMES.size());
         }
         for (int start = 0; start < paragraphs; start += BitSlicedTrees.ROWS) {
             int count = Math.min(BitSlicedTrees.ROWS, paragraphs - start);
@@ -149,6 +165,10 @@ final class ContextScorer {
     float[] row(FeatureExtractor extractor, Page page, int paragraph) {
         if (!described) {
             context.open(page, first, outputs);
+            place.open(paragraphs);
+            for (int p = 0; layout != null && p < paragraphs; p++) {
+                place.add(layout.text(p), first[p * outputs]);
+            }
             described = true;
         }
         float[] row = rows[paragraph % KEPT];
@@ -157,7 +177,9 @@ final class ContextScorer {
         }
         context.fill(paragraph, row, columns);
         if (layout != null) {
-            layout.fill(extractor, paragraph, row, width - LayoutColumns.NAMES.size());
+            int placeFrom = width - PlaceColumns.NAMES.size();
+            layout.fill(extractor, paragraph, row, placeFrom - LayoutColumns.NAMES.size());
+            place.fill(paragraph, row, placeFrom);
         }
         return row;
     }

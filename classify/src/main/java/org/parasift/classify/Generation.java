@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.text.PlaceColumns;
 
 /** Lists the stages of each kind of model. A stored model must keep its predictions, so add a generation to change a stage. */
 enum Generation {
@@ -22,7 +23,9 @@ enum Generation {
     /** News models of format version 2, which add a second stage and read Markdown. */
     NEWS_2,
     /** News models of format version 3, which add layout features. */
-    NEWS_3;
+    NEWS_3,
+    /** News models of format version 4, whose second stage has {@link PlaceColumns} and also scores articles of one line. */
+    NEWS_4;
 
     /** Infers the generation from the structure of a model. */
     static Generation of(Link link, Scorer scorer) {
@@ -30,7 +33,7 @@ enum Generation {
             return GENERAL;
         }
         if (LayoutColumns.applyTo(trees.trees().columns())) {
-            return NEWS_3;
+            return trees.second().filter(ContextScorer::readsPlaces).isPresent() ? NEWS_4 : NEWS_3;
         }
         return trees.second().isPresent() ? NEWS_2 : NEWS_1;
     }
@@ -40,7 +43,7 @@ enum Generation {
             case GENERAL -> Preprocessor.NONE;
             case NEWS_1 -> LegacyStages.WRAPPED_LINES;
             case NEWS_2 -> LegacyStages.MARKDOWN;
-            case NEWS_3 -> Preprocessor.LAYOUT;
+            case NEWS_3, NEWS_4 -> Preprocessor.LAYOUT;
         };
     }
 
@@ -65,7 +68,7 @@ enum Generation {
             case GENERAL -> List.of();
             case NEWS_1, NEWS_2 ->
                 List.of(new LanguageRescorer(language), new LongParagraphRescorer(scoring, Preprocessor.NONE));
-            case NEWS_3 ->
+            case NEWS_3, NEWS_4 ->
                 List.of(
                         new LanguageRescorer(language),
                         Rescorer.ERROR_PAGE,
@@ -78,7 +81,7 @@ enum Generation {
         return switch (this) {
             case GENERAL -> List.of(THRESHOLDS, UNKNOWN_WORDS, DISPUTED_BLOCK);
             case NEWS_1, NEWS_2 -> List.of(THRESHOLDS, UNKNOWN_LANGUAGE, OFF_TOPIC, UNCERTAIN_TOPIC, DISPUTED_BLOCK);
-            case NEWS_3 ->
+            case NEWS_3, NEWS_4 ->
                 List.of(THRESHOLDS, UNKNOWN_LANGUAGE, OFF_TOPIC, SINGLE_LINE, UNCERTAIN_TOPIC, DISPUTED_BLOCK);
         };
     }

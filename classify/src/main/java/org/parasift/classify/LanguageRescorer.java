@@ -18,6 +18,11 @@ final class LanguageRescorer implements Rescorer {
     }
 
     @Override
+    public FixedRule rule() {
+        return FixedRule.FOREIGN_PARAGRAPH;
+    }
+
+    @Override
     public @Nullable ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result) {
         ScoredParagraph paragraph = whole.paragraph();
         // The letters of a line of links may be those of URLs.

@@ -205,6 +205,11 @@ final class LayoutColumns {
                         .noneMatch(line -> ATTRIBUTION.matcher(line.text).find());
     }
 
+    /** Returns the text of a paragraph of the open article. */
+    String text(int paragraph) {
+        return paragraph < size ? lines[paragraph].text : "";
+    }
+
     boolean isErrorPage() {
         return errorPage;
     }

@@ -33,6 +33,11 @@ final class LongParagraphRescorer implements Rescorer {
     }
 
     @Override
+    public FixedRule rule() {
+        return FixedRule.LONG_PARAGRAPH;
+    }
+
+    @Override
     public @Nullable ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result) {
         ScoredParagraph paragraph = whole.paragraph();
         int length = paragraph.end() - paragraph.start();

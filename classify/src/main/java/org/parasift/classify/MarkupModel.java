@@ -1,11 +1,13 @@
 package org.parasift.classify;
 
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,16 +19,19 @@ import org.jspecify.annotations.Nullable;
  * @see ParagraphClassifier#withMarkup
  */
 public final class MarkupModel {
-    private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "MANI");
-    private static final int FORMAT_VERSION = 3;
+    private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "OMIT", "MANI");
+    /** A column that models have from format version 4 on. */
+    private static final String ROLE = "role:note";
 
     private static @Nullable MarkupModel builtIn;
 
     private final Trees first;
     private final Trees second;
     private final SortedMap<String, String> manifest;
+    private final Set<FixedRule> omitted;
 
-    private MarkupModel(Trees first, Trees second, Map<String, String> manifest) {
+    private MarkupModel(Trees first, Trees second, Map<String, String> manifest, Set<FixedRule> omitted) {
+        this.omitted = omitted;
         this.first = first;
         this.second = second;
         this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
@@ -50,7 +55,11 @@ public final class MarkupModel {
      * @throws IllegalArgumentException if the trees have other columns or more than one output
      */
     public static MarkupModel of(Trees first, Trees second, Map<String, String> manifest) {
-        MarkupRows empty = MarkupRows.of(new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", ""));
+        MarkupRows empty = MarkupRows.of(
+                new WebPage.Builder()
+                        .build("", "", PageMetadata.NONE, List.of(), "", "")
+                        .tree(),
+                first.columns().contains(ROLE));
         if (first.outputs() != 1
                 || second.outputs() != 1
                 || !first.columns().equals(empty.columns())
@@ -58,7 +67,7 @@ public final class MarkupModel {
             throw new IllegalArgumentException(
                     "the trees do not fit this version's markup features (retrain the model)");
         }
-        return new MarkupModel(first, second, manifest);
+        return new MarkupModel(first, second, manifest, Set.of());
     }
 
     /**
@@ -70,12 +79,17 @@ public final class MarkupModel {
      * @throws ModelFormatException if the bytes are not a markup model that this version can use
      */
     public static MarkupModel read(InputStream in) throws IOException {
-        Map<String, ModelReader> sections = ModelSections.sections(ModelFile.open(in.readAllBytes()), SECTIONS);
+        return readSections(ModelFile.open(in.readAllBytes()));
+    }
+
+    static MarkupModel readSections(ModelReader in) {
+        Map<String, ModelReader> sections = ModelSections.sections(in, SECTIONS);
         try {
-            return of(
+            MarkupModel model = of(
                     new Trees(ModelSections.all(sections, "MRK1", TreeSection::read)),
                     new Trees(ModelSections.all(sections, "MRK2", TreeSection::read)),
                     ModelSections.all(sections, "MANI", ModelSections::readManifest));
+            return new MarkupModel(model.first, model.second, model.manifest, ModelSections.readOmitted(sections));
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
@@ -88,16 +102,39 @@ public final class MarkupModel {
      * @throws IOException if writing fails
      */
     public void write(OutputStream out) throws IOException {
-        out.write(ModelFile.container(FORMAT_VERSION, file -> {
-            ModelSections.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
-            ModelSections.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
-            ModelSections.section("MANI", file, to -> ModelSections.writeManifest(manifest, to));
-        }));
+        out.write(ModelFile.container(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections));
+    }
+
+    void writeSections(DataOutputStream file) throws IOException {
+        ModelSections.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
+        ModelSections.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
+        ModelSections.writeOmitted(omitted, file);
+        ModelSections.section("MANI", file, to -> ModelSections.writeManifest(manifest, to));
+    }
+
+    /**
+     * Switches off a hand-set rule.
+     *
+     * @param rule a rule {@linkplain FixedRule#isForMarkup for markup}
+     * @return the new model
+     */
+    public MarkupModel without(FixedRule rule) {
+        return new MarkupModel(first, second, manifest, rule.addedTo(omitted));
+    }
+
+    /** {@return the hand-set rules that are switched off} */
+    public Set<FixedRule> omittedRules() {
+        return omitted;
     }
 
     /** {@return a description of the training data and settings} */
     public SortedMap<String, String> manifest() {
         return manifest;
+    }
+
+    /** Returns whether the model has the columns and rules of format version 4. */
+    boolean hasRoles() {
+        return first.columns().contains(ROLE);
     }
 
     Trees first() {

@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import org.parasift.classify.internal.markup.BlockFeatures;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.StoryParts;
+import org.parasift.classify.internal.markup.TextPage;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
+import org.parasift.text.Article;
 
 /** The feature rows of a page's blocks, for training a {@link MarkupModel}. Immutable and thread-safe. */
 public final class MarkupRows {
@@ -33,11 +36,33 @@ public final class MarkupRows {
      * @return one row per paragraph
      */
     public static MarkupRows of(WebPage page) {
-        return of(page.tree());
+        return of(page.tree(), true);
     }
 
-    static MarkupRows of(PageTree tree) {
-        BlockFeatures features = new BlockFeatures(tree);
+    /**
+     * Extracts the first-stage features of plain text or Markdown, for {@link Model#withOtherLanguages}.
+     *
+     * @param article the text
+     * @return one row per paragraph, after wrapped lines are joined
+     */
+    public static MarkupRows ofText(Article article) {
+        return of(TextPage.of(article, new Layout(article)), true);
+    }
+
+    /**
+     * Maps the lines of a text to the rows of {@link #ofText}.
+     *
+     * @param article the text
+     * @return the row of each line
+     */
+    public static int[] rowsOfLines(Article article) {
+        Layout layout = new Layout(article);
+        return IntStream.range(0, layout.lines()).map(layout::paragraphOf).toArray();
+    }
+
+    /** Extracts the features; {@code withRoles} is false for models of format version 3. */
+    static MarkupRows of(PageTree tree, boolean withRoles) {
+        BlockFeatures features = new BlockFeatures(tree, withRoles);
         return new MarkupRows(tree, features, List.of(features.first()));
     }
 
@@ -54,12 +79,12 @@ public final class MarkupRows {
                 .mapToObj(tree.blocks()::get)
                 .toList();
         if (annotated) {
-            return of(new PageTree(tree.elements(), blocks, tree.titles(), tree.description(), tree.body()));
+            return of(new PageTree(tree.elements(), blocks, tree.titles(), tree.description(), tree.body()), true);
         }
         List<PageTree.Element> bare = tree.elements().stream()
                 .map(element -> new PageTree.Element(element.parent(), element.tag(), "", element.block()))
                 .toList();
-        return of(new PageTree(bare, blocks, List.of(), "", ""));
+        return of(new PageTree(bare, blocks, List.of(), "", ""), true);
     }
 
     /**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
@@ -21,7 +22,7 @@ public final class Model {
     private final Pipeline pipeline;
 
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
-        this(new ModelParts(recipe, labels, link, scorer, knowledge, null, null), ModelMetadata.NONE);
+        this(new ModelParts(recipe, labels, link, scorer, knowledge, null, null, null, Set.of()), ModelMetadata.NONE);
     }
 
     Model(ModelParts parts, ModelMetadata metadata) {
@@ -410,6 +411,42 @@ public final class Model {
                         text, Arrays.stream(session.scoreOnly(text)).boxed().toList()))
                 .toList();
         return with(new ModelMetadata(calibration(), policy(), manifest(), names(), checks));
+    }
+
+    /** {@return the model for plain text and Markdown in languages other than English, if any} */
+    public Optional<MarkupModel> otherLanguages() {
+        return Optional.ofNullable(parts.otherLanguages());
+    }
+
+    /**
+     * Sets the model that classifies the lines of articles that are not in English.
+     *
+     * @param lines a model trained on {@link MarkupRows#ofText}
+     * @return the new model
+     * @throws IllegalArgumentException if this is not a news model with layout features
+     */
+    public Model withOtherLanguages(MarkupModel lines) {
+        return new Model(parts.with(lines, parts.omitted()), metadata);
+    }
+
+    /** {@return a model that keeps plain text in other languages whole, for review} */
+    public Model keepOtherLanguages() {
+        return parts.otherLanguages() == null ? this : new Model(parts.with(null, parts.omitted()), metadata);
+    }
+
+    /**
+     * Switches off a hand-set rule.
+     *
+     * @param rule a rule for text
+     * @return the new model
+     */
+    public Model without(FixedRule rule) {
+        return new Model(parts.with(parts.otherLanguages(), rule.addedTo(parts.omitted())), metadata);
+    }
+
+    /** {@return the hand-set rules that are switched off} */
+    public Set<FixedRule> omittedRules() {
+        return parts.omitted();
     }
 
     Scorer scorer() {

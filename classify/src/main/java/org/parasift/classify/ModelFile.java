@@ -25,7 +25,7 @@ public final class ModelFile {
     static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
-    static final int VERSION = 3;
+    static final int VERSION = 4;
 
     /** The longest chain of symbolic links that operating systems follow. */
     private static final int MOST_LINKS = 40;

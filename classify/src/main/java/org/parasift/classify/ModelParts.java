@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
@@ -10,6 +11,8 @@ import org.parasift.features.Knowledge;
  *
  * @param topic null if the model has no topic model
  * @param tuning null if the model is not fine-tuned
+ * @param otherLanguages null if text in other languages is kept
+ * @param omitted the rules of its generation that the model does not use
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -18,8 +21,19 @@ record ModelParts(
         Scorer scorer,
         Knowledge knowledge,
         @Nullable TopicFilter topic,
-        @Nullable FineTuning tuning) {
+        @Nullable FineTuning tuning,
+        @Nullable MarkupModel otherLanguages,
+        Set<FixedRule> omitted) {
     ModelParts {
+        if (otherLanguages != null
+                && !(LayoutColumns.applyTo(
+                                scorer instanceof TreeScorer trees
+                                        ? trees.trees().columns()
+                                        : List.of())
+                        && link == Link.EITHER)) {
+            throw new IllegalArgumentException(
+                    "a model for other languages requires a news model with layout features");
+        }
         labels = List.copyOf(labels);
         for (int i = 1; i < labels.size(); i++) {
             if (labels.get(i - 1).compareTo(labels.get(i)) >= 0) {
@@ -60,16 +74,20 @@ record ModelParts(
     }
 
     ModelParts with(Scorer other, Knowledge otherKnowledge) {
-        return new ModelParts(recipe, labels, link, other, otherKnowledge, topic, tuning);
+        return new ModelParts(recipe, labels, link, other, otherKnowledge, topic, tuning, otherLanguages, omitted);
     }
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts with(@Nullable TopicFilter other) {
         Scorer rest = scorer instanceof TreeScorer trees ? LegacyStages.withoutTopicTrees(trees) : scorer;
-        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning);
+        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted);
     }
 
     ModelParts with(FineTuning other) {
-        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, other);
+        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted);
+    }
+
+    ModelParts with(@Nullable MarkupModel newOtherLanguages, Set<FixedRule> newOmitted) {
+        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, tuning, newOtherLanguages, newOmitted);
     }
 }

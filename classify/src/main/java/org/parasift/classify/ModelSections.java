@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
@@ -17,14 +18,19 @@ import org.parasift.features.Knowledge;
 /** Reads and writes the sections of a model file. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "FINE", "CALI", "POLI",
-        "MANI", "NAME", "GOLD"
+        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "FINE", "LANG", "OMIT",
+        "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (model.pipeline().generation == Generation.NEWS_4
+                || model.otherLanguages().isPresent()
+                || !model.omittedRules().isEmpty()) {
+            return 4;
+        }
         boolean layout = model.secondTrees()
                 .filter(trees -> trees.columns().containsAll(LayoutColumns.NAMES))
                 .isPresent();
@@ -59,6 +65,8 @@ final class ModelSections {
         }
         optional("TOPC", out, model.topicFilter(), TopicFilter::write);
         optional("FINE", out, model.fineTuning(), FineTuning::write);
+        optional("LANG", out, model.otherLanguages(), MarkupModel::writeSections);
+        writeOmitted(model.omittedRules(), out);
         section("CALI", out, to -> CalibrationSection.write(model.calibration(), to));
         section("POLI", out, to -> {
             to.writeText(model.policy().dropLabel());
@@ -129,7 +137,9 @@ final class ModelSections {
                     scorer,
                     knowledge,
                     optional(sections, "TOPC", TopicFilter::read).orElse(null),
-                    optional(sections, "FINE", FineTuning::read).orElse(null));
+                    optional(sections, "FINE", FineTuning::read).orElse(null),
+                    optional(sections, "LANG", MarkupModel::readSections).orElse(null),
+                    readOmitted(sections));
             Model model = new Model(parts, metadata);
             Session session = new Session(model.pipeline());
             model.selfChecks().forEach(check -> check.verify(session.scoreOnly(check.text()), labels));
@@ -161,6 +171,14 @@ final class ModelSections {
             sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));
         }
         return sections;
+    }
+
+    static void writeOmitted(Set<FixedRule> rules, DataOutputStream out) throws IOException {
+        optional("OMIT", out, Optional.of(rules).filter(some -> !some.isEmpty()), FixedRule::write);
+    }
+
+    static Set<FixedRule> readOmitted(Map<String, ModelReader> sections) {
+        return optional(sections, "OMIT", FixedRule::read).orElse(Set.of());
     }
 
     static void writeManifest(SortedMap<String, String> manifest, ModelWriter to) throws IOException {

@@ -46,7 +46,7 @@ final class PagePredictions implements Predictions {
     /** Classifies a page, given the text model's predictions for its article. */
     PagePredictions(TextPredictions text, MarkupModel markup, WebPage page, boolean bodyOnly) {
         this.text = text;
-        this.scores = new BlockScores(markup, page);
+        this.scores = new BlockScores(markup, page.tree());
         this.bodyOnly = bodyOnly;
         List<Paragraph> blocks = text.article().paragraphs();
         TextPredictions story =

@@ -1,5 +1,7 @@
 package org.parasift.classify;
 
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.FeatureExtractor;
@@ -20,7 +22,11 @@ final class Pipeline {
     /** Null unless the model has a topic model. */
     final @Nullable TopicFilter topic;
 
+    /** Null if text in other languages is kept. */
+    final @Nullable MarkupModel otherLanguages;
+
     final DecisionPolicy policy;
+    private final Set<FixedRule> omitted;
 
     /** Whether predictions depend on the article's site. */
     final boolean usesSite;
@@ -41,9 +47,13 @@ final class Pipeline {
         generation = Generation.of(parts.link(), parts.scorer());
         preprocessor = generation.preprocessor();
         topic = parts.topic();
+        otherLanguages = parts.otherLanguages();
+        omitted = parts.omitted();
         scoring = new Scoring(
                 extractor,
-                parts.scorer(),
+                omitted.contains(FixedRule.RUN_SMOOTHING) && parts.scorer() instanceof TreeScorer trees
+                        ? new TreeScorer(trees.trees(), Optional.empty(), trees.second())
+                        : parts.scorer(),
                 generation.adjustments(recurring, parts.tuning()),
                 parts.scorer().outputs() + (topic != null && topic.enabled() ? 1 : 0),
                 parts.link(),
@@ -54,7 +64,18 @@ final class Pipeline {
                 : new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon());
         policy = metadata.policy();
         usesSite = recurring != null;
-        rules = generation.rules().toArray(DecisionRule[]::new);
+        rules = generation.rules().stream()
+                .filter(rule -> rule != DecisionRule.SINGLE_LINE || !omitted.contains(FixedRule.SINGLE_LINE))
+                .toArray(DecisionRule[]::new);
+    }
+
+    /** Creates the rescorers for one thread. */
+    Rescorer[] rescorers() {
+        return language == null
+                ? new Rescorer[0]
+                : generation.rescorers(scoring, language).stream()
+                        .filter(rescorer -> rescorer.rule() == null || !omitted.contains(rescorer.rule()))
+                        .toArray(Rescorer[]::new);
     }
 
     private static @Nullable RecurringLines recurringLines(ModelParts parts) {

@@ -57,18 +57,22 @@ final class RemovalReasons {
             return "";
         }
         return switch (reason.feature()) {
-            case "part:comment", "class:comment", "phrase:comment" -> "reader comments";
-            case "tag:nav", "class:menu", "class:tags", "class:contents" -> "navigation";
+            case "part:comment", "class:comment", "phrase:comment", "phrase:any-comment" -> "reader comments";
+            case "tag:nav", "class:menu", "class:tags", "class:contents", "phrase:any-menu" -> "navigation";
             case "tag:footer", "class:footer" -> "page footer";
             case "tag:aside", "class:sidebar" -> "sidebar";
-            case "class:related", "class:teaser", "phrase:more" -> "link to other stories";
-            case "class:credit", "phrase:credit" -> "image or source credit";
-            case "class:author", "phrase:author" -> "byline or author note";
-            case "tag:time", "class:date", "phrase:date" -> "timestamp";
-            case "class:share", "class:subscribe", "phrase:subscribe", "phrase:social" ->
-                "subscription or sharing prompt";
-            case "class:promo", "phrase:advert" -> "advertisement";
-            case "class:dialog", "phrase:legal" -> "legal or cookie notice";
+            case "class:related", "class:teaser", "phrase:more", "phrase:any-more" -> "link to other stories";
+            case "class:credit", "phrase:credit", "phrase:any-credit" -> "image or source credit";
+            case "class:author", "phrase:author", "phrase:any-author" -> "byline or author note";
+            case "tag:time", "class:date", "phrase:date", "phrase:any-date" -> "timestamp";
+            case "class:share",
+                    "class:subscribe",
+                    "phrase:subscribe",
+                    "phrase:social",
+                    "phrase:any-subscribe",
+                    "phrase:any-social" -> "subscription or sharing prompt";
+            case "class:promo", "phrase:advert", "phrase:any-advert" -> "advertisement";
+            case "class:dialog", "phrase:legal", "phrase:any-legal" -> "legal or cookie notice";
             case "part:repeat", "copy:distance" -> "repeats earlier text";
             case "link:text" -> reason.value() > 0.5 ? "mostly links" : "";
             default -> "";

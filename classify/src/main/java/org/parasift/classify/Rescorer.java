@@ -23,4 +23,9 @@ interface Rescorer {
      */
     @Nullable
     ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result);
+
+    /** Returns the rule by which a model can switch this rescorer off, if any. */
+    default @Nullable FixedRule rule() {
+        return null;
+    }
 }

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.markup.TextPage;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Article;
 import org.parasift.token.Tokens;
@@ -26,6 +28,11 @@ public final class Session {
     private @Nullable Article article;
     private boolean unknownLanguage;
 
+    /** The scores of the open article if it is in another language and the model can classify it. */
+    private @Nullable BlockScores neutral;
+
+    private int neutralBlock;
+
     /** The predictor whose scores explain {@link #result}. */
     private ParagraphPredictor source;
 
@@ -34,11 +41,7 @@ public final class Session {
         this.predictor = new ParagraphPredictor(pipeline.scoring);
         this.source = predictor;
         this.topic = pipeline.topic == null ? null : new TopicFilter.State(pipeline.topic, predictor.paragraph().page);
-        this.rescorers = pipeline.language == null
-                ? new Rescorer[0]
-                : pipeline.generation
-                        .rescorers(pipeline.scoring, pipeline.language)
-                        .toArray(Rescorer[]::new);
+        this.rescorers = pipeline.rescorers();
         this.result = new ParagraphResult(pipeline.scoring.labels());
         this.dropLabel = result.labels.indexOf(pipeline.policy.dropLabel());
     }
@@ -101,9 +104,21 @@ public final class Session {
         article = opened;
         unknownLanguage =
                 pipeline.language != null && pipeline.language.isUnknown(text.page.chars(), 0, text.textLength, tokens);
+        neutral = unknownLanguage && opened != null && text.prepared instanceof Layout layout
+                ? neutralScores(opened, layout)
+                : null;
         if (topic != null) {
             topic.reset(settings.title());
         }
+    }
+
+    /** Scores text in another language. A single paragraph, or a text without prose, gives no evidence and is kept. */
+    private @Nullable BlockScores neutralScores(Article opened, Layout layout) {
+        if (pipeline.otherLanguages == null || layout.article().paragraphs().size() < 2) {
+            return null;
+        }
+        BlockScores scores = new BlockScores(pipeline.otherLanguages, TextPage.of(opened, layout));
+        return scores.hasProse() ? scores : null;
     }
 
     /** {@return the number of paragraphs in the open text} */
@@ -122,11 +137,19 @@ public final class Session {
     public int classify(int paragraph) {
         Objects.checkIndex(paragraph, paragraphs());
         source = predictor;
+        PreparedArticle prepared = predictor.paragraph().prepared;
+        if (neutral != null && prepared != null) {
+            neutralBlock = prepared.paragraphOf(paragraph);
+            buffer[1] = Link.logistic(neutral.score(neutralBlock, false));
+            buffer[0] = 1 - buffer[1];
+            result.set(buffer[1] > 0.5 ? 1 : 0, buffer);
+            result.basis = Basis.LANGUAGE_NEUTRAL;
+            return result.label;
+        }
         if (unknownLanguage) {
             result.setUnknownLanguage();
             return result.label;
         }
-        PreparedArticle prepared = predictor.paragraph().prepared;
         predictor.topicScore(topicScore());
         result.set(
                 predictor.predict(prepared == null ? paragraph : prepared.paragraphOf(paragraph)),
@@ -173,6 +196,10 @@ public final class Session {
         if (verdict.basis() == Basis.UNKNOWN_LANGUAGE) {
             return new Explanation(verdict, verdict.label(), 0, 0, List.of(new Reason("unknown language", 1, 0)));
         }
+        if (neutral != null) {
+            double own = neutral.score(neutralBlock, false);
+            return new Explanation(verdict, result.labels.get(1), 0, own, neutral.reasons(neutralBlock, false));
+        }
         int label = source.hasSingleScore() ? 1 : result.label;
         int output = source.hasSingleScore() ? source.greatestOutput() : label;
         List<Reason> reasons =
@@ -201,7 +228,7 @@ public final class Session {
     /** Returns the inputs and scores behind the last prediction, or null if the language is unsupported. */
     @Nullable
     ScoredParagraph scored() {
-        return result.basis == Basis.UNKNOWN_LANGUAGE ? null : source.paragraph();
+        return unknownLanguage || result.basis == Basis.UNKNOWN_LANGUAGE ? null : source.paragraph();
     }
 
     /** Returns the topic of the open article; empty without a topic model. */

@@ -20,6 +20,11 @@ final class StorySentenceRescorer implements Rescorer {
     }
 
     @Override
+    public FixedRule rule() {
+        return FixedRule.STORY_SENTENCE;
+    }
+
+    @Override
     @SuppressWarnings("ReferenceEquality") // a cache check
     public @Nullable ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result) {
         int index = whole.paragraph().index;

@@ -31,6 +31,9 @@ record TextPredictions(Pipeline pipeline, ThreadLocal<Session> sessions, Article
     @Override
     public String removalReason(Verdict verdict) {
         Explanation why = explanation(verdict.paragraph());
+        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
+            return RemovalReasons.ofBlock(why.reasons());
+        }
         return pipeline.filtersTopic() && why.output() == ScoredParagraph.TOPIC
                 ? RemovalReasons.OFF_TOPIC
                 : RemovalReasons.of(why, pipeline.policy.dropLabel());

@@ -64,7 +64,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
     @Override
     public List<Reason> reasons(FeatureExtractor extractor, Page page, int paragraph, Scratch scratch, int output) {
         scratch.trees().read(extractor, page, trees, smoothing);
-        boolean hasSecond = second.isPresent() && scratch.trees().hasContext();
+        boolean hasSecond = second.isPresent() && scratch.trees().appliesSecond(second.get());
         if (hasSecond && output < second.get().outputs()) {
             float[] row = scratch.trees().row(extractor, page, paragraph);
             double[] contributions = new double[row.length];

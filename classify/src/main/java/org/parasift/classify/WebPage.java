@@ -2,7 +2,10 @@ package org.parasift.classify;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.text.Article;
@@ -64,6 +67,14 @@ public final class WebPage {
         private static final int ITALIC = 2;
         private static final int CONTROL = 3;
 
+        /** The longest note mark, such as {@code [123]}, and the most lines of one note. */
+        private static final int MAX_MARK = 5;
+
+        private static final int MAX_NOTE_LINES = 6;
+
+        private static final Pattern POST = Pattern.compile(
+                "/status(?:es)?/\\d|//t\\.me/\\w+/\\d|/@[\\w.]+/(?:posts?/|\\d)|bsky\\.app/profile/[^/]+/post/|instagram\\.com/p/");
+
         private final List<PageTree.Element> elements = new ArrayList<>();
         private final List<PageTree.Block> lines = new ArrayList<>();
         private final List<Integer> ends = new ArrayList<>();
@@ -81,6 +92,22 @@ public final class WebPage {
         private int edges;
         private int images;
         private int inputs;
+
+        /** The line of the first note mark that links to each fragment identifier. */
+        private final Map<String, Integer> marks = new HashMap<>();
+
+        /** The fragment identifier that the open link refers to, and the length of the line before the link. */
+        private String fragment = "";
+
+        private int beforeLink;
+
+        /** The line that cites the current note, the note's element while it is open, and the line that it starts on. */
+        private int citing = -1;
+
+        private int note = -1;
+        private int noteStart;
+        private boolean inPostLink;
+        private boolean post;
 
         /** Creates a builder positioned inside the page's body. */
         public Builder() {
@@ -109,12 +136,50 @@ public final class WebPage {
             }
         }
 
+        /**
+         * Sets the target of the link that was just entered.
+         *
+         * @param href its {@code href} attribute
+         */
+        public void link(String href) {
+            int hash = href.indexOf('#');
+            fragment = hash < 0 ? "" : href.substring(hash + 1);
+            beforeLink = chars;
+            inPostLink = href.startsWith("http") && POST.matcher(href).find();
+        }
+
+        /**
+         * Names the element that was just entered. If an earlier note mark links to it, it is a note.
+         *
+         * @param id its {@code id}, or the {@code name} of an anchor
+         */
+        public void anchor(String id) {
+            Integer mark = marks.get(id);
+            if (mark != null && mark < lines.size()) {
+                citing = mark;
+                note = current;
+                noteStart = lines.size();
+            }
+        }
+
         /** Leaves the innermost open element. */
         public void close() {
             PageTree.Element element = elements.get(current);
             int style = style(element.tag());
             if (style >= 0) {
                 open[style]--;
+            }
+            if (style == LINK) {
+                if (!fragment.isEmpty() && beforeLink > 0 && chars - beforeLink <= MAX_MARK) {
+                    marks.putIfAbsent(fragment, lines.size());
+                }
+                fragment = "";
+                inPostLink = false;
+            }
+            if (current == note) {
+                note = -1;
+                // An inline anchor only starts the note.
+                citing = element.block() ? -1 : citing;
             }
             if (current > lastWithText) {
                 elements.remove(current);
@@ -143,6 +208,7 @@ public final class WebPage {
             }
             edges = open[LINK] == 0 ? edges & 1 : chars == 0 ? 3 : edges | 2;
             chars += length;
+            post |= inPostLink;
             for (int style = 0; style < open.length; style++) {
                 styled[style] += open[style] > 0 ? length : 0;
             }
@@ -171,7 +237,11 @@ public final class WebPage {
                         links,
                         edges,
                         images,
-                        inputs));
+                        inputs,
+                        citing < 0 ? 0 : lines.size() - citing,
+                        post));
+                boolean continues = note >= 0 || chars <= MAX_MARK;
+                citing = continues && lines.size() - noteStart < MAX_NOTE_LINES ? citing : -1;
                 ends.add(offset);
                 end = offset;
                 images = 0;
@@ -181,6 +251,7 @@ public final class WebPage {
             chars = 0;
             longest = 0;
             links = 0;
+            post = false;
             edges = 0;
         }
 

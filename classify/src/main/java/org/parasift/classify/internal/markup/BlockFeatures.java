@@ -36,6 +36,9 @@ public final class BlockFeatures {
     /** The block that is most likely the headline, or -1. */
     final int headline;
 
+    /** Whether the columns include {@link BlockRoles}. */
+    final boolean withRoles;
+
     private final int n;
     private final Sums size;
     /** The nearest heading at or before each block, or -1. */
@@ -54,7 +57,7 @@ public final class BlockFeatures {
         private Columns() {}
 
         /** The name has two parts so that scoring a page concatenates no strings. */
-        private void add(String prefix, String suffix, IntToDoubleFunction value) {
+        void add(String prefix, String suffix, IntToDoubleFunction value) {
             prefixes.add(prefix);
             suffixes.add(suffix);
             values.add(value);
@@ -83,7 +86,14 @@ public final class BlockFeatures {
         }
     }
 
+    /** Computes the columns of format version 3. */
     public BlockFeatures(PageTree page) {
+        this(page, false);
+    }
+
+    /** Computes the columns; {@code withRoles} adds those of format version 4. */
+    public BlockFeatures(PageTree page, boolean withRoles) {
+        this.withRoles = withRoles;
         blocks = page.blocks();
         n = blocks.size();
         text = new BlockText(blocks);
@@ -102,9 +112,12 @@ public final class BlockFeatures {
             nextHeading[i] = i == n - 1 || heading[i + 1] == i + 1 ? i + 1 : nextHeading[i + 1];
         }
         headline = findHeadline(page.titles());
-        addText(page);
+        float[] cohesion = addText(page);
         addMarkup();
         addPosition();
+        if (withRoles) {
+            new BlockRoles(this).addFirst(first, cohesion);
+        }
     }
 
     /** Returns the first-stage columns. */
@@ -170,7 +183,8 @@ public final class BlockFeatures {
         return best;
     }
 
-    private void addText(PageTree page) {
+    /** Adds the columns about words and characters, and returns the cohesion of each block. */
+    private float[] addText(PageTree page) {
         boolean[] core = new boolean[n];
         int main = layout.densest(prose);
         for (int i = layout.from[main]; i < layout.to[main]; i++) {
@@ -225,6 +239,7 @@ public final class BlockFeatures {
         first.add("match:story-container", "", i -> mean(cohesive, layout.container[i]));
         first.add("near:sentences-before", "", i -> sentences.of(i - 5, i));
         first.add("near:sentences-after", "", i -> sentences.of(i + 1, i + 6));
+        return cohesion;
     }
 
     private static int ending(String line) {
@@ -353,6 +368,9 @@ public final class BlockFeatures {
                 "",
                 i -> layout.depth[opening] - layout.depth[withOpening[layout.element[i]]]);
         addPooled(columns, "story:", mass);
+        if (withRoles) {
+            new BlockRoles(this).addSecond(columns, story);
+        }
         return columns;
     }
 

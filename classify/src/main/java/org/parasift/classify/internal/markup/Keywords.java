@@ -15,7 +15,7 @@ final class Keywords {
     private static final int OTHER_LETTER = 1;
 
     private final List<String> names = new ArrayList<>();
-    private final byte[] symbols = new byte[Character.MAX_VALUE + 1];
+    private final char[] symbols = new char[Character.MAX_VALUE + 1];
     private final int width;
     private final char[] next;
     private final long[] found;
@@ -24,13 +24,16 @@ final class Keywords {
     Keywords(String table) {
         int count = OTHER_LETTER + 1;
         for (char c = 'A'; c < 0x530; c++) {
-            symbols[c] = (byte) (Character.isLetter(c) ? OTHER_LETTER : GAP);
+            symbols[c] = (char) (Character.isLetter(c) ? OTHER_LETTER : GAP);
         }
         for (int i = 0; i < table.length(); i++) {
             char c = table.charAt(i);
-            if (Character.isLetter(c) && symbol(c) <= OTHER_LETTER) {
-                symbols[Character.toUpperCase(c)] = (byte) count;
-                symbols[c] = (byte) count++;
+            // Indic and Thai vowel signs are not letters.
+            if ((Character.isLetter(c) || c >= 0x900) && symbol(c) <= OTHER_LETTER) {
+                char upper = Character.toUpperCase(c);
+                // The capital of the Turkish dotless i already belongs to i.
+                symbols[upper] = symbol(upper) <= OTHER_LETTER ? (char) count : symbols[upper];
+                symbols[c] = (char) count++;
             }
         }
         width = count;
@@ -80,7 +83,7 @@ final class Keywords {
     }
 
     private int symbol(char c) {
-        return symbols[c] & 0xFF;
+        return symbols[c];
     }
 
     /** Returns the group names in bit order. */

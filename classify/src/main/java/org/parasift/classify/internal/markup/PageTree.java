@@ -37,6 +37,8 @@ public record PageTree(
      * @param edges 1 if it starts with a link, plus 2 if it ends with one
      * @param images the number of images and players since the previous block
      * @param inputs the number of form controls since the previous block
+     * @param cited if it is a note, the distance back to the block whose note mark links to it; otherwise 0
+     * @param post whether it links to a post on a social network
      */
     public record Block(
             String text,
@@ -48,10 +50,27 @@ public record PageTree(
             int links,
             int edges,
             int images,
-            int inputs) {
+            int inputs,
+            int cited,
+            boolean post) {
+        /** Creates a block that is neither a note nor a post. */
+        public Block(
+                String text,
+                int element,
+                float link,
+                float bold,
+                float italic,
+                float control,
+                int links,
+                int edges,
+                int images,
+                int inputs) {
+            this(text, element, link, bold, italic, control, links, edges, images, inputs, 0, false);
+        }
+
         /** Returns a copy with another text. */
         public Block with(String other) {
-            return new Block(other, element, link, bold, italic, control, links, edges, images, inputs);
+            return new Block(other, element, link, bold, italic, control, links, edges, images, inputs, cited, post);
         }
     }
 }

@@ -144,7 +144,11 @@ public final class StoryParts {
             }
             int original = page.text.original[i];
             int box = page.layout.nearest(i, COMMENT);
-            if (original < i && story[original] && parts[original].isBody() && page.size(i) > BlockFeatures.PROSE) {
+            if (original < i
+                    && !(page.withRoles && BlockRoles.isInNewPlace(page, i))
+                    && story[original]
+                    && parts[original].isBody()
+                    && page.size(i) > BlockFeatures.PROSE) {
                 parts[i] = Part.REPEAT;
             } else if (box == 0 || page.layout.from[box] <= page.headline) {
                 before += page.prose.at(i);

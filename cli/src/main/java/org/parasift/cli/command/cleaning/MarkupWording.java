@@ -37,6 +37,7 @@ final class MarkupWording {
             case "tag" -> Optional.of("marked up as " + detail + no);
             case "class" -> Optional.of("in an element whose class or id suggests “" + detail + "”" + no);
             case "phrase" -> Optional.of("has a phrase of the kind “" + detail + "”" + no);
+            case "role" -> Optional.of("has the role “" + detail + "”" + no);
             case "part" -> Optional.of("rule: " + detail);
             default ->
                 Optional.ofNullable(NUMBERS.get(family)).map(words -> words.replace("%s", detail) + ": " + number);

@@ -201,6 +201,9 @@ public final class HtmlText {
                     text.add(tag.equals("q") ? "\u201C" : "");
                 }
                 structure.open(tag, names(element), block);
+                if (element.attributesSize() > 0) {
+                    addTargets(element);
+                }
             }
             return FilterResult.CONTINUE;
         }
@@ -221,6 +224,16 @@ public final class HtmlText {
                 }
             }
             return FilterResult.CONTINUE;
+        }
+
+        /** Reports where a link leads and which names links can lead to, by which the markup model recognizes notes. */
+        private void addTargets(Element element) {
+            Attributes attributes = element.attributes();
+            structure.anchor(attributes.get("id"));
+            if (element.nameIs("a")) {
+                structure.anchor(attributes.get("name"));
+                structure.link(attributes.get("href"));
+            }
         }
 
         private void insertRest(String names) {

@@ -1,0 +1,40 @@
+package org.parasift.classify.internal.markup;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.LineForm;
+import org.parasift.text.Article;
+
+/** Represents plain text or Markdown as a flat page, so that {@link BlockFeatures} can describe its lines. */
+public final class TextPage {
+    private TextPage() {}
+
+    /**
+     * Returns a page with one block per paragraph of a layout.
+     *
+     * @param source the article from which the layout was made, with its Markdown syntax
+     */
+    public static PageTree of(Article source, Layout layout) {
+        List<PageTree.Element> elements = new ArrayList<>(List.of(new PageTree.Element(0, "body", "", true)));
+        List<PageTree.Block> blocks = new ArrayList<>();
+        for (int line = 0; line < layout.lines(); line++) {
+            int paragraph = layout.paragraphOf(line);
+            if (paragraph == blocks.size()) {
+                LineForm form = LineForm.at(paragraph, layout.forms());
+                String tag =
+                        form == LineForm.HEADLINE ? "h1" : layout.isTable(paragraph) ? "td" : tag(source.text(line));
+                elements.add(new PageTree.Element(0, tag, "", true));
+                String text = layout.article().text(paragraph);
+                int link = form == LineForm.LINKS ? 1 : 0;
+                blocks.add(
+                        new PageTree.Block(text.isEmpty() ? "-" : text, paragraph + 1, link, 0, 0, 0, link, 0, 0, 0));
+            }
+        }
+        return new PageTree(elements, blocks, List.of(), "", "");
+    }
+
+    private static String tag(String line) {
+        return line.startsWith("##") ? "h2" : line.startsWith("* ") || line.startsWith("- ") ? "li" : "p";
+    }
+}

@@ -1,0 +1,162 @@
+package org.parasift.classify.internal.text;
+
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Second-stage features for what introduces a paragraph: a question, a heading, a note mark or the author of a post.
+ * They tell answers, notes, round-ups and quoted posts from the repeats and teasers that they resemble. Not thread-safe.
+ */
+public final class PlaceColumns {
+    /** The column names, which are part of the model format. */
+    public static final List<String> NAMES = List.of(
+            "line:ending",
+            "line:note-mark",
+            "line:copy-distance",
+            "line:copy-in-new-place",
+            "context:ending-before",
+            "context:ending-after",
+            "context:from-heading",
+            "context:heading-score",
+            "context:sentences-under-heading",
+            "context:from-own-section",
+            "context:from-handle");
+
+    private static final int SENTENCE = 0;
+    private static final int OPEN = 1;
+    private static final int HEADING = 2;
+    private static final int COLON = 3;
+    private static final int QUESTION = 4;
+
+    private static final int MAX_HEADING = 50;
+    private static final int FAR = 30;
+
+    /** Headings under which a text continues with items of its own, rather than with links to other stories. */
+    private static final Pattern OWN_SECTION = Pattern.compile(
+            "(?i)\\b(?:(?:end ?|foot)?notes|references|briefs?|briefly|elsewhere|meanwhile|round-?ups?|digest|radar"
+                    + "|other (?:news|developments|headlines)|what else|around the|also (?:today|this|in the)|quick)\\b");
+
+    private static final Pattern NOTE_MARK = Pattern.compile("[\\[(]?\\^?(\\d{1,3})[\\]).:]{0,2} (?=\\S)");
+    private static final Pattern REFERENCE =
+            Pattern.compile("(?:\\[\\^?|\\D[.,;”\"] ?\\(?)(\\d{1,3})(?:[\\])]|$| \\p{Lu})");
+
+    private final Map<String, Integer> seen = new HashMap<>();
+    private final BitSet referenced = new BitSet();
+    private final Matcher noteMark = NOTE_MARK.matcher("");
+
+    private String[] texts = {};
+    private float[] values = {};
+    private int size;
+
+    /** The paragraphs before this one have been searched for references to notes. */
+    private int searched;
+
+    /** Starts a text. Its paragraphs must be added in order. */
+    public void open(int paragraphs) {
+        size = 0;
+        searched = 0;
+        seen.clear();
+        referenced.clear();
+        if (texts.length < paragraphs) {
+            texts = new String[paragraphs];
+            values = new float[paragraphs * NAMES.size()];
+        }
+    }
+
+    /** Adds a paragraph with its first-stage score. */
+    public void add(String text, double score) {
+        int p = size++;
+        texts[p] = text;
+        int at = p * NAMES.size();
+        int before = at - NAMES.size();
+        int ending = ending(text);
+        values[at] = ending;
+        values[at + 1] = noteMark(p);
+        Integer copy = seen.put(text, p);
+        values[at + 2] = copy == null ? 0 : Math.min(FAR, p - copy);
+        values[at + 3] = 0;
+        if (copy != null && copy > 0 && isNewPlace(texts[copy - 1], texts[p - 1])) {
+            values[at + 3] = 1;
+            values[copy * NAMES.size() + 3] = 1;
+        }
+        values[at + 5] = -1;
+        if (p == 0) {
+            values[at + 4] = -1;
+            Arrays.fill(values, at + 6, at + NAMES.size(), FAR);
+        } else {
+            values[at + 4] = values[before];
+            values[before + 5] = ending;
+            values[at + 6] = Math.min(FAR, values[before + 6] + 1);
+            values[at + 7] = values[before + 7];
+            values[at + 8] = ending == SENTENCE ? Math.min(FAR, values[before + 8] + 1) : -FAR;
+            values[at + 9] = Math.min(FAR, values[before + 9] + 1);
+            values[at + 10] = Math.min(FAR, values[before + 10] + 1);
+        }
+        if (ending == HEADING || (ending == COLON && text.length() <= MAX_HEADING)) {
+            values[at + 6] = 0;
+            values[at + 7] = (float) score;
+            values[at + 8] = 0;
+            values[at + 9] = opensOwnSection(text) ? 0 : values[at + 9];
+        }
+        values[at + 10] = hasHandle(text) ? 0 : values[at + 10];
+    }
+
+    /** Writes a paragraph's values, in the order of {@link #NAMES}. */
+    public void fill(int paragraph, float[] into, int from) {
+        System.arraycopy(values, paragraph * NAMES.size(), into, from, NAMES.size());
+    }
+
+    /** Returns whether the lines before two copies of a paragraph are different questions or different headings. */
+    public static boolean isNewPlace(String firstLead, String secondLead) {
+        int ending = ending(firstLead);
+        return ending >= HEADING && ending == ending(secondLead) && !firstLead.equals(secondLead);
+    }
+
+    /** Returns whether a line is a heading such as "Endnotes" or "In other news". */
+    public static boolean opensOwnSection(String line) {
+        return line.length() <= MAX_HEADING && OWN_SECTION.matcher(line).find();
+    }
+
+    /** Returns whether a line names an account such as {@code @example}, as opposed to a mail address. */
+    public static boolean hasHandle(String line) {
+        int at = line.indexOf('@');
+        return at >= 0
+                && at + 2 < line.length()
+                && line.charAt(at + 1) != ' '
+                && (at == 0 || !Character.isLetterOrDigit(line.charAt(at - 1)));
+    }
+
+    /** Classifies how a line ends: as a sentence, openly, as a short heading, with a colon or with a question mark. */
+    public static int ending(String line) {
+        int last = line.length() - 1;
+        while (last > 0 && "\"'”“’»«」』)".indexOf(line.charAt(last)) >= 0) {
+            last--;
+        }
+        return switch (last < 0 ? ' ' : line.charAt(last)) {
+            case '.', '!', '。', '！', '।', '۔', '։', '።' -> SENTENCE;
+            case '?', '？', '؟' -> QUESTION;
+            case ':', '：' -> COLON;
+            default -> line.length() <= MAX_HEADING ? HEADING : OPEN;
+        };
+    }
+
+    /** Returns 2 if a paragraph starts with a number that earlier text refers to, 1 for another number, or 0. */
+    private int noteMark(int p) {
+        char first = texts[p].isEmpty() ? ' ' : texts[p].charAt(0);
+        if ((first > '9' && first != '[') || !noteMark.reset(texts[p]).lookingAt()) {
+            return 0;
+        }
+        for (; searched < p; searched++) {
+            Matcher reference = REFERENCE.matcher(texts[searched]);
+            while (reference.find()) {
+                referenced.set(Integer.parseInt(reference.group(1)));
+            }
+        }
+        return referenced.get(Integer.parseInt(noteMark.group(1))) ? 2 : 1;
+    }
+}
