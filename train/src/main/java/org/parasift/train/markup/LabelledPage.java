@@ -30,6 +30,7 @@ import org.parasift.train.io.Decompression;
  * @param body the ground truth
  * @param optional paragraphs that the ground truth leaves open
  * @param extras the headline, standfirst and captions that the ground truth omits
+ * @param html the source of the page, from which synthetic variants are made; may be empty
  */
 public record LabelledPage(
         String id,
@@ -38,12 +39,25 @@ public record LabelledPage(
         WebPage page,
         String body,
         List<String> optional,
-        List<String> extras) {
+        List<String> extras,
+        String html) {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public LabelledPage {
         optional = List.copyOf(optional);
         extras = List.copyOf(extras);
+    }
+
+    /** Creates a page without its source. */
+    public LabelledPage(
+            String id,
+            String site,
+            String language,
+            WebPage page,
+            String body,
+            List<String> optional,
+            List<String> extras) {
+        this(id, site, language, page, body, optional, extras, "");
     }
 
     /**
@@ -61,7 +75,8 @@ public record LabelledPage(
                     HtmlText.page(id, json.path("html").asText()),
                     body,
                     texts(json.path("optional")),
-                    texts(json.path("extras")));
+                    texts(json.path("extras")),
+                    json.path("html").asText());
         });
     }
 

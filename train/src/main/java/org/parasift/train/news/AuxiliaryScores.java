@@ -54,8 +54,8 @@ final class AuxiliaryScores {
         AuxiliaryScores scores = new AuxiliaryScores(words, seed);
         List<Example> notices =
                 scores.written(data, WrittenTexts.APPEALS, WrittenTexts.ABOUT, WrittenTexts.BIOGRAPHIES);
-        List<Example> lookalikes =
-                scores.written(data, WrittenTexts.LOOKALIKES, WrittenTexts.VOICES, WrittenTexts.ENDINGS);
+        List<Example> lookalikes = scores.written(
+                data, WrittenTexts.LOOKALIKES, WrittenTexts.VOICES, WrittenTexts.ENDINGS, WrittenTexts.COLUMNS);
         return List.of(
                 scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsData.isWebPage(row), 1), false, 1)
                         .add(sample(story, row -> !NewsData.isWebPage(row), 2), false, 1)

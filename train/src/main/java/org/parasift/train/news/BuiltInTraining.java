@@ -86,6 +86,11 @@ public final class BuiltInTraining {
                     manifest.put("scores.set." + set.replace(' ', '-'), metrics);
                     progress.accept("held-out sites, " + set + ": " + metrics);
                 });
+        OtherLanguageTraining languages = new OtherLanguageTraining(folder, labels, data, seed);
+        if (!languages.texts().isEmpty()) {
+            model = model.withOtherLanguages(languages.fit(language -> true));
+            progress.accept("trained the model for other languages");
+        }
         Optional<Path> topicLabels = labels.topicFolder();
         if (topicLabels.isPresent() && Files.exists(folder.resolve(TopicData.POOL))) {
             TopicData topics = TopicData.training(folder, topicLabels.get());

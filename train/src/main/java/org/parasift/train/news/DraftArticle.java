@@ -87,6 +87,21 @@ final class DraftArticle {
         return otherwise;
     }
 
+    /** Draws a sentence from the opening of another article, of at most this many words if one is found. */
+    String otherSentence(int maxWords) {
+        for (int tries = 0; tries < 50; tries++) {
+            List<Example> opening = pick(articles).stream()
+                    .filter(DraftArticle::isProse)
+                    .limit(3)
+                    .toList();
+            String sentence = Sentences.of(pick(opening).text()).get(0);
+            if (Sentences.isProse(sentence, 6) && Sentences.words(sentence) <= maxWords) {
+                return sentence;
+            }
+        }
+        return draw("stock-reports");
+    }
+
     boolean isOwnProse(int p) {
         return parts.get(p).sure()
                 && !parts.get(p).spam()

@@ -4,10 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
@@ -20,6 +25,8 @@ import org.parasift.train.eval.Prediction;
  * @param sets the rows of each set, by name
  */
 public record HeldOutSets(Map<String, List<Example>> sets) {
+    private static final int UNUSUAL = 400;
+
     /**
      * Reads the sets: older articles, recent articles (including those whose licence forbids training), and whole pages by format.
      *
@@ -39,11 +46,51 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
         articles(folder.resolve("fresh-articles.csv"), "site")
                 .values()
                 .forEach(rows -> add(sets, "recent articles", rows));
+        // These are the only labelled articles whose text is not in a CSV file or the raw collection.
+        Set<String> listed = new HashSet<>();
+        data.raw().forEach(raw -> listed.add(raw.article().id()));
+        sets.values()
+                .forEach(rows -> rows.forEach(row -> listed.add(row.article().id())));
+        labelled.forEach((id, rows) -> {
+            if (!listed.contains(id)) {
+                add(sets, "scraped articles", rows);
+            }
+        });
         Path pages = folder.resolve("fresh-pages.csv");
         Map<String, List<Example>> bySite = articles(pages, "site");
         articles(pages, "form")
                 .forEach((id, rows) -> add(sets, "pages as " + rows.get(0).site(), bySite.getOrDefault(id, List.of())));
         return new HeldOutSets(sets);
+    }
+
+    /**
+     * Generates unusual articles from the held-out articles of a fold, for measuring the rules that are meant for them.
+     *
+     * @param folds the folds by site
+     * @param fold the fold
+     * @param foreign paragraphs in other languages, to be quoted in English articles
+     * @param seed the random seed
+     * @return the certain rows of articles with scraping defects, without line breaks, or with such a quotation
+     */
+    public static List<Example> unusual(NewsFolds folds, int fold, List<String> foreign, long seed) {
+        NewsData all = folds.data();
+        NewsData held = all.with(folds.labelled(fold), folds.pages(fold), all.raw(), all.headlines());
+        List<Example> rows = new ArrayList<>(SyntheticDamage.make(held, UNUSUAL, -1 - seed - fold));
+        SplittableRandom random = new SplittableRandom(seed + fold);
+        Example.byArticle(folds.labelled(fold)).values().stream()
+                .limit(UNUSUAL / 4)
+                .forEach(article -> {
+                    String id = article.get(0).article().id();
+                    List<SyntheticParagraph> parts = new ArrayList<>();
+                    article.forEach(row -> parts.add(new SyntheticParagraph(row.text(), false, "", false)));
+                    String line = article.stream().map(Example::text).collect(Collectors.joining(" "));
+                    rows.addAll(SyntheticParagraph.rows("line:" + id, List.of(DraftArticle.own(line)), ""));
+                    if (!foreign.isEmpty()) {
+                        parts.add(parts.size() / 2, DraftArticle.own(foreign.get(random.nextInt(foreign.size()))));
+                        rows.addAll(SyntheticParagraph.rows("quote:" + id, parts, ""));
+                    }
+                });
+        return rows.stream().filter(Example::counts).toList();
     }
 
     private static void add(Map<String, List<Example>> sets, String name, List<Example> rows) {
@@ -66,19 +113,22 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
      * @return each set's predictions, labelled spam if the paragraph is dropped; uncertain rows are skipped
      */
     public Map<String, List<Prediction>> predict(CrossValidation bySite, NewsDecisions decisions) {
+        List<ParagraphClassifier> classifiers = bySite.models().stream()
+                .map(decisions::applyTo)
+                .map(ParagraphClassifier::of)
+                .toList();
         Map<String, List<Prediction>> predictions = new LinkedHashMap<>();
         sets.forEach((name, rows) -> predictions.put(
                 name,
                 IntStream.range(0, bySite.folds().folds())
-                        .mapToObj(fold -> Evaluation.predictions(
-                                bySite.classifiers().get(fold),
+                        .mapToObj(fold -> Evaluation.decisions(
+                                classifiers.get(fold),
                                 NewsData.LABELS,
                                 rows.stream()
                                         .filter(row ->
                                                 row.counts() && bySite.folds().foldOfSite(row.site()) == fold)
                                         .toList()))
                         .flatMap(List::stream)
-                        .map(row -> decisions.applyTo(row).decided(NewsData.LABELS, decisions.policy()))
                         .toList()));
         return predictions;
     }

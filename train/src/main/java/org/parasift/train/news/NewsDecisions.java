@@ -126,6 +126,6 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
     private static Prediction calibrated(Prediction prediction, Calibration.Curve calibration) {
         double p = calibration.apply(spam(prediction));
         String label = NewsData.LABELS.get(p > 1 - p ? 1 : 0);
-        return new Prediction(prediction.example(), label, List.of(1 - p, p));
+        return prediction.with(label, List.of(1 - p, p));
     }
 }

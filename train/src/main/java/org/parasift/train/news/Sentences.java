@@ -7,18 +7,31 @@ import java.util.regex.Pattern;
 public final class Sentences {
     private static final Pattern END = Pattern.compile("[.!?…][\"”’')\\]]*$");
     private static final Pattern BETWEEN = Pattern.compile("(?<=[.!?][\"”]?) +(?=[A-Z“\"])");
-    private static final Pattern SPACES = Pattern.compile("\\s+");
+
+    /** A final mark and the closing quotes after it are within this many characters of the end. */
+    private static final int END_CHARS = 8;
 
     private Sentences() {}
 
     /** The number of words. */
     public static int words(String text) {
-        return text.isBlank() ? 0 : SPACES.split(text.strip()).length;
+        String stripped = text.strip();
+        int words = stripped.isEmpty() ? 0 : 1;
+        for (int i = 1; i < stripped.length(); i++) {
+            words += isSpace(stripped.charAt(i)) && !isSpace(stripped.charAt(i - 1)) ? 1 : 0;
+        }
+        return words;
+    }
+
+    private static boolean isSpace(char c) {
+        return c == ' ' || (c >= '\t' && c <= '\r');
     }
 
     /** Whether it ends as a sentence does. */
     public static boolean ends(String text) {
-        return END.matcher(text).find();
+        return END.matcher(text)
+                .region(Math.max(0, text.length() - END_CHARS), text.length())
+                .find();
     }
 
     /** Whether it is prose: ends as a sentence does and has at least so many words. */

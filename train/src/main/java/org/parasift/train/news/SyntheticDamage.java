@@ -22,6 +22,10 @@ import org.parasift.train.corpus.Example;
 final class SyntheticDamage {
     private static final int BRIEF_EVERY = 3;
 
+    private static final int PASSAGE_EVERY = 3;
+
+    private static final int LINE_EVERY = 3;
+
     /** The articles' own headlines, by ID. */
     private final Map<String, String> headlines = new HashMap<>();
 
@@ -40,19 +44,40 @@ final class SyntheticDamage {
         random = draft.random;
     }
 
-    /** Generates {@code count} articles, or none if the data has no usable article, headline or boilerplate. */
+    /** Generates at least {@code count} articles, or none if the data has no usable article, headline or boilerplate. */
     static List<Example> make(NewsData data, int count, long seed) {
+        List<String> foreignTitles = WrittenTexts.in(data, WrittenTexts.HEADLINES);
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
-        if (!maker.draft.articles.isEmpty() && !maker.draft.pool.isEmpty() && !maker.draft.titles.isEmpty()) {
+        if (maker.canGenerate()) {
             for (int i = 0; i < count; i++) {
                 rows.addAll(maker.article("damaged-" + i));
                 if (i % BRIEF_EVERY == 0) {
                     rows.addAll(maker.brief("brief-" + i));
                 }
+                if (i % PASSAGE_EVERY == 0) {
+                    rows.addAll(maker.withPassage("passage-" + i));
+                }
+                if (i % LINE_EVERY == 0) {
+                    rows.addAll(maker.singleLine("line-" + i, foreignTitles));
+                }
             }
         }
         return rows;
+    }
+
+    /** Generates only the articles that show unusual story text, for a model that does not read words. */
+    static List<Example> stories(NewsData data, int count, long seed) {
+        SyntheticDamage maker = new SyntheticDamage(data, seed);
+        List<Example> rows = new ArrayList<>();
+        for (int i = 0; i < count && maker.canGenerate(); i++) {
+            rows.addAll(i % BRIEF_EVERY == 0 ? maker.brief("brief-" + i) : maker.withPassage("passage-" + i));
+        }
+        return rows;
+    }
+
+    private boolean canGenerate() {
+        return !draft.articles.isEmpty() && !draft.pool.isEmpty() && !draft.titles.isEmpty();
     }
 
     /** Returns a row's training weight. Added blocks count less, because some of their lines are ambiguous. */
@@ -94,6 +119,35 @@ final class SyntheticDamage {
             case 17, 18, 30, 31 -> parts.add(2 + random.nextInt(parts.size() - 2), added(boilerplate.headline()));
             default -> boilerplate.errorPage();
         }
+        return withFooter(id, source);
+    }
+
+    private List<Example> withPassage(String id) {
+        List<Example> source = draft.pick(draft.articles);
+        draft.begin(source);
+        String headline = headlines.getOrDefault(source.get(0).article().id(), "");
+        if (!headline.isEmpty() && !headline.equals(parts.get(0).text()) && random.nextBoolean()) {
+            parts.add(0, own(headline));
+        }
+        new StoryPassages(draft).add();
+        return withFooter(id, source);
+    }
+
+    /** Makes a record of one line. A headline or post is its own story there, but a prompt is still boilerplate. */
+    private List<Example> singleLine(String id, List<String> foreignTitles) {
+        String title = boilerplate.headline();
+        SyntheticParagraph line =
+                switch (random.nextInt(10)) {
+                    case 0, 1, 2 -> spam(draft.pool.siteLine());
+                    case 3 -> own(draft.draw("post-prefixes") + " " + title);
+                    case 4 -> own(draft.otherSentence(14).replaceAll("\\.$", ""));
+                    case 5, 6 -> own(foreignTitles.isEmpty() ? title : draft.pick(foreignTitles));
+                    default -> own(title);
+                };
+        return SyntheticParagraph.rows(id, List.of(line.spam() ? added(line.text()) : focus(line)), "");
+    }
+
+    private List<Example> withFooter(String id, List<Example> source) {
         for (int left = random.nextBoolean() ? 0 : random.nextInt(4); left > 0; left--) {
             parts.add(spam(random.nextInt(3) == 0 ? draft.pick(draft.titles) : draft.pool.siteLine()));
         }

@@ -27,7 +27,13 @@ final class WebPages {
     /** The kind of a line in a footer, an author box, an appeal or a legal notice. */
     static final String NOTICE = "notice";
 
-    private static final Pattern NOT_WORDS = Pattern.compile("[^\\p{L}\\p{N}]+");
+    /** Ends the ID of a page that is rendered as an extract. */
+    static final String EXTRACT = ":extract";
+
+    /** Separates words, and the characters of Chinese and Japanese. */
+    private static final Pattern NOT_WORDS =
+            Pattern.compile("[^\\p{L}\\p{N}]+|(?<=[\\u3040-\\u9fff])|(?=[\\u3040-\\u9fff])");
+
     private static final Pattern PARAGRAPH_TAGS = Pattern.compile("p|h[1-3]");
     private static final int GRAM = 4;
 
@@ -126,7 +132,7 @@ final class WebPages {
             return List.of();
         }
         List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsData.WEB_PAGE + id, whole, site));
-        rows.addAll(SyntheticParagraph.rows(NewsData.WEB_PAGE + id + ":extract", extract, site));
+        rows.addAll(SyntheticParagraph.rows(NewsData.WEB_PAGE + id + EXTRACT, extract, site));
         return rows;
     }
 

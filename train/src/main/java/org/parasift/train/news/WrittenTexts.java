@@ -33,7 +33,11 @@ enum WrittenTexts {
     /** Story paragraphs that resemble reader comments. */
     VOICES(false),
     /** Short closing sentences. */
-    ENDINGS(false);
+    ENDINGS(false),
+    /** First-person paragraphs of opinion columns. */
+    COLUMNS(false),
+    /** Headlines in other languages, which are too short for the language check. */
+    HEADLINES(false);
 
     /** The subfolder of the label folder that holds the files. */
     static final String FOLDER = "synthetic";

@@ -1,0 +1,113 @@
+package org.parasift.train.markup;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.parasift.classify.MarkupModel;
+import org.parasift.classify.MarkupRows;
+import org.parasift.classify.Trees;
+import org.parasift.train.fit.ColumnTable;
+import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.fit.TreeFitter;
+import org.parasift.train.fit.TreeSpec;
+
+/**
+ * Fits the two stages of a {@link MarkupModel}. The first is the mean of two ensembles, each fitted to half of the sites.
+ * The second learns from the scores that each half gives the other, as it will meet them on unseen sites.
+ *
+ * @param <T> the source of a page, by which the training pages are selected
+ */
+public final class BlockTraining<T> {
+    /** Lighter rows are sampled in proportion to their weight, which keeps the expected loss. */
+    private static final double MIN_WEIGHT = 1.5;
+
+    private final List<Page<T>> pages = new ArrayList<>();
+    private final TreeSpec firstSpec;
+    private final TreeSpec secondSpec;
+    private final long seed;
+
+    @SuppressWarnings("ArrayRecordComponent") // private and never compared
+    private record Page<T>(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {}
+
+    /** Creates an empty training set. */
+    public BlockTraining(TreeSpec first, TreeSpec second, long seed) {
+        this.firstSpec = first;
+        this.secondSpec = second;
+        this.seed = seed;
+    }
+
+    /** Adds a real or synthetic page. A block of weight 0 is not trained on. */
+    public void add(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {
+        pages.add(new Page<>(source, site, rows, story, weights));
+    }
+
+    /**
+     * Fits a model.
+     *
+     * @param selected the pages to train on
+     * @param manifest entries to add to the model's manifest
+     * @param offset the log-odds added to the second stage; a negative value keeps more text
+     * @throws TooFewRowsException if the pages are from fewer than two sites
+     */
+    public MarkupModel fit(Predicate<T> selected, Map<String, String> manifest, double offset) {
+        List<Page<T>> train =
+                pages.stream().filter(page -> selected.test(page.source)).toList();
+        List<String> sites = train.stream().map(Page::site).distinct().sorted().toList();
+        if (sites.size() < 2) {
+            throw new TooFewRowsException(
+                    "pages that contain their body come from " + sites.size() + " sites (expected at least 2)");
+        }
+        Map<String, Integer> halves = new TreeMap<>();
+        sites.forEach(site -> halves.put(site, halves.size() % 2));
+        Random random = new Random(seed);
+        List<String> columns = train.get(0).rows.columns();
+        List<Trees> first = new ArrayList<>();
+        for (int half = 0; half < 2; half++) {
+            ColumnTable table = new ColumnTable(columns);
+            for (Page<T> page : train) {
+                if (halves.getOrDefault(page.site, 0) == half) {
+                    sample(page, page.rows, i -> false, table, random);
+                }
+            }
+            first.add(TreeFitter.fit(table, firstSpec, seed));
+        }
+        List<String> wider = train.get(0).rows.secondStage(first.get(0)).columns();
+        ColumnTable table = new ColumnTable(wider);
+        for (Page<T> page : train) {
+            Trees unseen = first.get(1 - halves.getOrDefault(page.site, 0));
+            double[] scores = page.rows.score(unseen);
+            IntPredicate hard = i -> Math.abs(scores[i]) < 3 || scores[i] > 0 == page.story[i];
+            sample(page, page.rows.secondStage(unseen), hard, table, random);
+        }
+        Map<String, String> entries = new TreeMap<>(manifest);
+        entries.put(
+                "pages",
+                String.valueOf(train.stream().map(Page::source).distinct().count()));
+        entries.put("sites", String.valueOf(sites.size()));
+        entries.put("seed", String.valueOf(seed));
+        entries.put("first stage", firstSpec.toString());
+        entries.put("second stage", secondSpec.toString());
+        Trees mean = Trees.builder(columns, new double[1])
+                .all(0, first.get(0).times(0.5))
+                .all(0, first.get(1).times(0.5))
+                .build();
+        Trees second = Trees.builder(wider, new double[] {offset})
+                .all(0, TreeFitter.fit(table, secondSpec, seed))
+                .build();
+        return MarkupModel.of(mean, second, entries);
+    }
+
+    private static void sample(Page<?> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {
+        for (int i = 0; i < rows.size(); i++) {
+            double weight = page.weights[i];
+            double min = hard.test(i) ? MIN_WEIGHT / 4 : 2 * MIN_WEIGHT;
+            if (random.nextDouble() * min < weight) {
+                table.add(rows.row(i), !page.story[i], (float) Math.max(weight, min));
+            }
+        }
+    }
+}

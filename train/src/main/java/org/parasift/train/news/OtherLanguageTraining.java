@@ -1,0 +1,225 @@
+package org.parasift.train.news;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.parasift.classify.MarkupModel;
+import org.parasift.classify.MarkupRows;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.markup.BlockTraining;
+import org.parasift.train.markup.LabelledPage;
+
+/**
+ * Trains the model for plain text and Markdown in languages other than English. Its features need no knowledge of a
+ * language, so it also learns from the much larger English data, most of it with the letters scrambled so that English
+ * phrases cannot be relied on.
+ */
+public final class OtherLanguageTraining {
+    /** The language of the labelled articles that are not English; most are in languages of India. */
+    public static final String SCRAPED = "scraped";
+
+    private static final String ENGLISH = "en";
+    private static final TreeSpec FIRST = new TreeSpec(50, 5, 0.2, 0.8, 0.35, 3, 10);
+    private static final TreeSpec SECOND = new TreeSpec(160, 6, 0.08, 0.8, 0.25, 10, 30);
+
+    /** The log-odds added to every score, so that doubtful lines are kept. */
+    private static final double CAUTION = -0.5;
+
+    /** The weight of a text in another language, relative to an English one. */
+    private static final double FOREIGN_WEIGHT = 2.5;
+
+    private static final int SYNTHETIC = 900;
+
+    /** Labelled English articles that were selected for their difficulty are sampled at this interval. */
+    private static final int CHOSEN_STEP = 6;
+
+    private static final int MARGIN = 10;
+    private static final Pattern WORD = Pattern.compile("\\b(?!https?\\b)[A-Za-z]+");
+
+    private final List<Text> texts;
+    private final BlockTraining<Text> training;
+    private final SplittableRandom random;
+
+    /**
+     * A labelled text.
+     *
+     * @param language a language code, or {@link #SCRAPED}
+     * @param isPage whether it is a whole web page
+     * @param rows one row for each line
+     */
+    public record Text(String language, boolean isPage, List<Example> rows) {
+        /** Returns the story with up to {@code margin} lines on each side. */
+        public Text around(int margin) {
+            int[] story = IntStream.range(0, rows.size())
+                    .filter(i -> rows.get(i).counts() && !NewsData.isSpam(rows.get(i)))
+                    .toArray();
+            if (story.length == 0) {
+                return this;
+            }
+            int end = Math.min(rows.size(), story[story.length - 1] + 1 + margin);
+            return with(parts().subList(Math.max(0, story[0] - margin), end));
+        }
+
+        private List<SyntheticParagraph> parts() {
+            return rows.stream()
+                    .map(row -> new SyntheticParagraph(row.text(), NewsData.isSpam(row), row.kind(), row.counts()))
+                    .toList();
+        }
+
+        private Text with(List<SyntheticParagraph> parts) {
+            Example first = rows.get(0);
+            return new Text(
+                    language, false, SyntheticParagraph.rows(first.article().id(), parts, first.site()));
+        }
+    }
+
+    /**
+     * Reads the texts in other languages and extracts the features of all training texts.
+     *
+     * @param folder the data folder
+     * @param labels the project's label files
+     * @param english the English training data from that folder
+     * @param seed the random seed
+     * @throws IOException if the data cannot be read
+     */
+    public OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, long seed) throws IOException {
+        texts = read(folder, labels);
+        training = new BlockTraining<>(FIRST, SECOND, seed);
+        random = new SplittableRandom(seed);
+        for (Text text : texts) {
+            add(text, FOREIGN_WEIGHT);
+            if (text.isPage) {
+                add(text.around(1 + random.nextInt(2 * MARGIN)), FOREIGN_WEIGHT);
+                add(text.around(0), FOREIGN_WEIGHT / 2);
+            }
+        }
+        int number = 0;
+        for (List<Example> rows : articles(english.labelled())) {
+            if (!english.chosen().contains(rows.get(0).article().id()) || number++ % CHOSEN_STEP == 0) {
+                addEnglish(new Text(ENGLISH, false, rows), 1);
+            }
+        }
+        for (List<Example> rows : articles(english.pages())) {
+            Text page = new Text(ENGLISH, true, rows);
+            if (!WrittenTexts.isWritten(rows.get(0)) && random.nextBoolean()) {
+                addEnglish(random.nextInt(3) == 0 ? page.around(random.nextInt(2 * MARGIN)) : page, 0.7);
+            }
+        }
+        articles(SyntheticDamage.stories(english, SYNTHETIC, seed))
+                .forEach(rows -> addEnglish(new Text(ENGLISH, false, rows), 0.5));
+    }
+
+    private static List<Text> read(Path folder, LabelFiles labels) throws IOException {
+        RecentArticles recent = RecentArticles.read(folder, labels);
+        Set<String> testSites = recent.testSites();
+        List<Text> texts = new ArrayList<>();
+        articles(recent.otherLanguages()).forEach(rows -> texts.add(new Text(SCRAPED, false, rows)));
+        for (String name : NewsDataReader.WEB_PAGES) {
+            Path file = folder.resolve(name);
+            for (JsonNode page :
+                    Files.exists(file) ? LabelledPage.readLines(file, List.of(), json -> json) : List.<JsonNode>of()) {
+                String language = page.path("language").asText();
+                String site = NewsDataReader.domain(page.path("site").asText());
+                if (!language.equals(ENGLISH) && !testSites.contains(site)) {
+                    for (List<Example> rows : articles(WebPages.rows(page, site))) {
+                        texts.add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
+                    }
+                }
+            }
+        }
+        return List.copyOf(texts);
+    }
+
+    private static Collection<List<Example>> articles(List<Example> rows) {
+        return Example.byArticle(rows).values();
+    }
+
+    /** {@return the labelled texts in other languages} */
+    public List<Text> texts() {
+        return texts;
+    }
+
+    /**
+     * Fits a model.
+     *
+     * @param languages selects the languages to train on, besides English
+     * @return the model for {@link org.parasift.classify.Model#withOtherLanguages}
+     */
+    public MarkupModel fit(Predicate<String> languages) {
+        return training.fit(text -> text.language.equals(ENGLISH) || languages.test(text.language), Map.of(), CAUTION);
+    }
+
+    private void addEnglish(Text text, double weight) {
+        int shift = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(25);
+        List<SyntheticParagraph> parts = text.parts().stream()
+                .map(part ->
+                        new SyntheticParagraph(scrambled(part.text(), shift), part.spam(), part.kind(), part.sure()))
+                .toList();
+        add(text.with(parts), weight);
+    }
+
+    /** Rotates the alphabet, which keeps a text's shape and repetitions but hides its words. */
+    private static String scrambled(String text, int shift) {
+        return WORD.matcher(text).replaceAll(word -> {
+            char[] letters = word.group().toCharArray();
+            for (int i = 0; i < letters.length; i++) {
+                char a = letters[i] < 'a' ? 'A' : 'a';
+                letters[i] = (char) (a + (letters[i] - a + shift) % 26);
+            }
+            return new String(letters);
+        });
+    }
+
+    /** Adds a text, and for some a copy in a narrow column, whose lines cannot be joined in every script. */
+    private void add(Text text, double weight) {
+        addAsItIs(text, weight);
+        if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(6) == 0) {
+            Pattern line = Pattern.compile("(?s).{1," + (30 + random.nextInt(50)) + "}(?: |$)|.{1,40}");
+            addAsItIs(
+                    text.with(text.parts().stream()
+                            .flatMap(part -> wrapped(part, line))
+                            .toList()),
+                    weight / 4);
+        }
+    }
+
+    private static Stream<SyntheticParagraph> wrapped(SyntheticParagraph part, Pattern line) {
+        return line.matcher(part.text())
+                .results()
+                .map(match -> ParagraphSplitter.trim(match.group()))
+                .filter(text -> !text.isEmpty())
+                .map(text -> new SyntheticParagraph(text, part.spam(), part.kind(), part.sure()));
+    }
+
+    /** Weights lines by their length, and the story lines of a page up, so that they are not outvoted by its menus. */
+    private void addAsItIs(Text text, double weight) {
+        Article article = text.rows.get(0).article();
+        MarkupRows rows = MarkupRows.ofText(article);
+        int[] rowOf = MarkupRows.rowsOfLines(article);
+        boolean[] story = new boolean[rows.size()];
+        double[] weights = new double[rows.size()];
+        double scale = weight * Math.min(1, Math.sqrt(60.0 / rows.size()));
+        for (Example line : text.rows) {
+            int row = rowOf[line.paragraph()];
+            if (line.counts()) {
+                story[row] |= !NewsData.isSpam(line);
+                weights[row] = (story[row] ? weight : scale) * (0.4 + Math.min(300, rows.length(row)) / 300);
+            }
+        }
+        training.add(text, text.rows.get(0).site(), rows, story, weights);
+    }
+}
