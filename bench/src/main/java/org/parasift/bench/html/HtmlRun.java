@@ -21,6 +21,7 @@ import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue.Estimate;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.FixedRule;
 import org.parasift.classify.MarkupModel;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.io.AtomicFile;
@@ -35,6 +36,9 @@ public final class HtmlRun {
     public static final List<String> FILES =
             List.of("html-dev.jsonl.xz", "html-extra.jsonl.xz", "dev-trafilatura.jsonl.xz", "dev-readability.jsonl.xz");
 
+    /** Further training pages, which are used if they exist. */
+    private static final String MORE = "html-more.jsonl.xz";
+
     private static final int FOLDS = 4;
     private static final int QUICK_PAGES = 40;
     private static final String OURS = "Parasift";
@@ -46,6 +50,8 @@ public final class HtmlRun {
 
     private final Map<String, List<Result>> results = new LinkedHashMap<>();
 
+    private final List<List<Object>> rules = new ArrayList<>();
+
     private record Result(LabelledPage page, Score strict, Score forgiving) {}
 
     /** Trains one model per fold and cleans the pages of the sites that it has not seen. */
@@ -56,7 +62,13 @@ public final class HtmlRun {
         pages = LabelledPage.read(data.resolve(FILES.get(0))).stream()
                 .limit(quick ? QUICK_PAGES : Long.MAX_VALUE)
                 .toList();
-        List<LabelledPage> more = quick ? List.of() : LabelledPage.read(data.resolve(FILES.get(1)));
+        List<LabelledPage> more = new ArrayList<>();
+        for (String file : List.of(FILES.get(1), MORE)) {
+            if (!quick && Files.exists(data.resolve(file))) {
+                hashes.put(file, Hashes.sha256(Files.readAllBytes(data.resolve(file))));
+                more.addAll(LabelledPage.read(data.resolve(file)));
+            }
+        }
         MarkupTraining training =
                 new MarkupTraining(Stream.concat(pages.stream(), more.stream()).toList(), 1);
         progress.accept("training " + FOLDS + " models");
@@ -77,6 +89,7 @@ public final class HtmlRun {
                     page.id(),
                     anyTopic.textOnly().clean(page.page()).text());
         }
+        measureRules(anyTopic, models);
         addStored("trafilatura 2.2.0", data.resolve(FILES.get(2)));
         addStored("Readability 0.6.0", data.resolve(FILES.get(3)));
         texts.forEach((system, own) -> results.put(
@@ -87,6 +100,38 @@ public final class HtmlRun {
                             return new Result(page, page.score(text, false), page.score(text, true));
                         })
                         .toList()));
+    }
+
+    /** Cleans the pages without each hand-set rule, and records what changes. */
+    private void measureRules(ArticleCleaner cleaner, List<MarkupModel> models) {
+        Map<String, String> withAll = texts.getOrDefault(OURS, Map.of());
+        for (FixedRule rule : FixedRule.values()) {
+            if (rule.isForMarkup()) {
+                List<MarkupModel> without =
+                        models.stream().map(model -> model.without(rule)).toList();
+                double[] change = new double[4];
+                for (LabelledPage page : pages) {
+                    String with = withAll.getOrDefault(page.id(), "");
+                    String text = cleaner.with(own -> own.withMarkup(() -> without.get(page.fold(FOLDS))))
+                            .clean(page.page())
+                            .text();
+                    if (!text.equals(with)) {
+                        change[0]++;
+                        change[1] += text.length() - with.length();
+                        change[2] += page.score(text, true).f1()
+                                - page.score(with, true).f1();
+                        change[3] += page.score(text, true).recall()
+                                - page.score(with, true).recall();
+                    }
+                }
+                String name = rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                rules.add(List.of(name, (int) change[0], (int) change[1], points(change[2]), points(change[3])));
+            }
+        }
+    }
+
+    private String points(double sum) {
+        return String.format(Locale.ROOT, "%+.3f", 100 * sum / pages.size());
     }
 
     private void addStored(String system, Path file) throws IOException {
@@ -126,15 +171,22 @@ public final class HtmlRun {
                 page -> page.fold(FOLDS) == 0);
         String finding = String.format(
                 Locale.ROOT,
-                "On held-out sites, Parasift scores an F1 of %.3f and trafilatura %.3f, across all languages.",
+                "In cross-validation by site, Parasift scores an F1 of %.3f and trafilatura %.3f; on the first fold, which was not used to develop the features, %.3f and %.3f.",
                 f1(results.getOrDefault(OURS, List.of())).value(),
-                f1(results.getOrDefault("trafilatura 2.2.0", List.of())).value());
+                f1(results.getOrDefault("trafilatura 2.2.0", List.of())).value(),
+                firstFold(OURS),
+                firstFold("trafilatura 2.2.0"));
         return new ScoreReport(
                         "html",
                         "Article extraction from HTML",
                         List.of(
                                 all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"),
-                                untouched),
+                                untouched,
+                                new Table(
+                                        "Hand-set rules",
+                                        "The change on all sites when one rule is switched off. The ground truth omits most headlines, standfirsts, captions and tables, so F1 does not reward the rules that keep them.",
+                                        "Rule switched off | Pages changed | Characters kept | F1, in points | Recall, in points",
+                                        rules)),
                         hashes,
                         pages.size() + " pages from "
                                 + pages.stream()
@@ -142,6 +194,14 @@ public final class HtmlRun {
                                         .distinct()
                                         .count() + " sites")
                 .withFinding(finding);
+    }
+
+    private double firstFold(String system) {
+        return mean(
+                results.getOrDefault(system, List.of()).stream()
+                        .filter(result -> result.page.fold(FOLDS) == 0)
+                        .toList(),
+                result -> result.forgiving.f1());
     }
 
     private Table table(String title, String text, Predicate<LabelledPage> selected) {

@@ -28,6 +28,7 @@ import org.parasift.train.news.NewsData;
 import org.parasift.train.news.NewsDataReader;
 import org.parasift.train.news.NewsDecisions;
 import org.parasift.train.news.NewsFolds;
+import org.parasift.train.news.OtherLanguageTraining;
 
 /**
  * Cross-validates the built-in paragraph model by site. A model fitted on all data is also scored on the seeds and on pages from
@@ -43,6 +44,9 @@ import org.parasift.train.news.NewsFolds;
  */
 public record QualityRun(
         Path folder, LabelFiles labels, Path seeds, int folds, int threads, long seed, Optional<Path> kept) {
+    /** The shortest paragraph in another language that is quoted in a synthetic article. */
+    private static final int QUOTATION = 80;
+
     /**
      * Trains and scores the models. The speed and commit are no longer part of the report.
      *
@@ -95,6 +99,17 @@ public record QualityRun(
                 results.bySet(),
                 seed));
         tables.add(DetailTables.kinds(main));
+        progress.accept("other languages");
+        OtherLanguageTraining languages = new OtherLanguageTraining(folder, labels, all, seed);
+        tables.addAll(OtherLanguages.tables(languages, decisions.applyTo(models.get(folds)), seed));
+        progress.accept("hand-set rules");
+        List<String> foreign = languages.texts().stream()
+                .flatMap(text -> text.rows().stream())
+                .filter(row ->
+                        row.counts() && !NewsData.isSpam(row) && row.text().length() > QUOTATION)
+                .map(Example::text)
+                .toList();
+        tables.add(RuleAblation.table(bySite, decisions, foreign, seed));
         tables.add(spliced(results, all));
         tables.add(unseen.seeds(CorpusReader.readSeeds(seeds)));
         Path pages = folder.resolve("pages-eval.csv");

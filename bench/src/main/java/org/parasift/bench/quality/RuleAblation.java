@@ -1,0 +1,72 @@
+package org.parasift.bench.quality;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.parasift.bench.report.Table;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.news.CrossValidation;
+import org.parasift.train.news.HeldOutSets;
+import org.parasift.train.news.NewsData;
+import org.parasift.train.news.NewsDecisions;
+
+/** Measures each hand-set rule for text by cleaning held-out articles with and without it. */
+final class RuleAblation {
+    private RuleAblation() {}
+
+    /** Returns the table; {@code foreign} has paragraphs in other languages, which are quoted in synthetic articles. */
+    static Table table(CrossValidation bySite, NewsDecisions decisions, List<String> foreign, long seed) {
+        List<List<Example>> real = new ArrayList<>();
+        List<List<Example>> synthetic = new ArrayList<>();
+        for (int fold = 0; fold < bySite.folds().folds(); fold++) {
+            real.add(bySite.folds().labelled(fold).stream()
+                    .filter(Example::counts)
+                    .toList());
+            synthetic.add(HeldOutSets.unusual(bySite.folds(), fold, foreign, seed));
+        }
+        List<Model> models = bySite.models().stream().map(decisions::applyTo).toList();
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(row("none", models, model -> model, real, synthetic));
+        for (FixedRule rule : FixedRule.values()) {
+            if (!rule.isForMarkup()) {
+                String name = rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+                rows.add(row(name, models, model -> model.without(rule), real, synthetic));
+            }
+        }
+        return new Table(
+                "Hand-set rules",
+                "Errors on held-out sites with one rule switched off, without retraining. The synthetic articles have the"
+                        + " defects that the rules are meant for; most come from the generators used in training.",
+                "Rule switched off | Real: story lost | Real: spam kept | Synthetic: story lost | Synthetic: spam kept",
+                rows);
+    }
+
+    private static List<Object> row(
+            String name,
+            List<Model> models,
+            UnaryOperator<Model> change,
+            List<List<Example>> real,
+            List<List<Example>> synthetic) {
+        List<ParagraphClassifier> classifiers =
+                models.stream().map(change).map(ParagraphClassifier::of).toList();
+        List<Object> row = new ArrayList<>(List.of(name));
+        for (List<List<Example>> folds : List.of(real, synthetic)) {
+            List<Example> wrong = IntStream.range(0, folds.size())
+                    .mapToObj(fold -> Evaluation.decisions(classifiers.get(fold), NewsData.LABELS, folds.get(fold)))
+                    .flatMap(List::stream)
+                    .filter(Prediction::isWrong)
+                    .map(Prediction::example)
+                    .toList();
+            long missed = wrong.stream().filter(NewsData::isSpam).count();
+            row.addAll(List.of(wrong.size() - missed, missed));
+        }
+        return row;
+    }
+}
