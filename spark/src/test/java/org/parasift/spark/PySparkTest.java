@@ -44,7 +44,9 @@ class PySparkTest {
 
     @Test
     void theDocumentedProgramClassifiesAndCleans() throws Exception {
-        assumeTrue(run("-c", "import pyspark") == 0, "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
+        assumeTrue(
+                System.getenv("CI") != null || run("-c", "import pyspark") == 0,
+                "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
         Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")));
         assertThat(program.find()).isTrue();
