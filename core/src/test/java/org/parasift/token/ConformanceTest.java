@@ -1,6 +1,7 @@
 package org.parasift.token;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.ibm.icu.text.BreakIterator;
 import com.ibm.icu.text.RuleBasedBreakIterator;
@@ -15,7 +16,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** The boundaries against Unicode's own examples and against ICU4J. */
+/** Compares word boundaries with Unicode's test file and with ICU4J. */
 class ConformanceTest {
     private static final BreakIterator ICU = strictIcu();
 
@@ -24,8 +25,9 @@ class ConformanceTest {
 
     @Test
     void allExamplesOfUnicode17Hold() throws IOException {
-        Path file = Path.of(
-                System.getProperty("parasift.wordBreakTest", "src/test/resources/unicode/WordBreakTest-17.0.0.txt"));
+        Path file = Path.of(System.getProperty("parasift.root", ".."))
+                .resolve(System.getProperty("parasift.wordBreakTest", "../shared/unicode/WordBreakTest-17.0.0.txt"));
+        assumeTrue(System.getenv("CI") != null || Files.exists(file), "requires " + file);
         int examples = 0;
         for (String line : Files.readAllLines(file)) {
             String example = line.replaceFirst("#.*", "").strip();
