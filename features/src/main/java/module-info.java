@@ -1,8 +1,11 @@
 /** Extracts features from tokenized text. Depends only on the core module. */
+@SuppressWarnings("module") // the classify module is compiled later
 module org.parasift.features {
     requires transitive org.parasift.core;
     requires static org.jspecify;
 
     // Subpackages are internal.
     exports org.parasift.features;
+    exports org.parasift.features.text to
+            org.parasift.classify;
 }

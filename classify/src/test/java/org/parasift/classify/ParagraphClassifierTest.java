@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -106,15 +107,17 @@ class ParagraphClassifierTest {
             fewer.open(text);
             all.classify(0);
             fewer.classify(0);
-            assertThat(fewer.scored().scores[0]).isEqualTo(all.scored().scores[0]);
-            assertThat(fewer.scored().scores[1]).isEqualTo(all.scored().scores[1]);
-            assertThat(fewer.scored().scores).hasSize(2);
-            double greatest =
-                    Math.max(all.scored().scores[0], Math.max(all.scored().scores[1], all.scored().scores[2]));
+            assertThat(requireNonNull(fewer.scored()).scores[0]).isEqualTo(requireNonNull(all.scored()).scores[0]);
+            assertThat(requireNonNull(fewer.scored()).scores[1]).isEqualTo(requireNonNull(all.scored()).scores[1]);
+            assertThat(requireNonNull(fewer.scored()).scores).hasSize(2);
+            double greatest = Math.max(
+                    requireNonNull(all.scored()).scores[0],
+                    Math.max(requireNonNull(all.scored()).scores[1], requireNonNull(all.scored()).scores[2]));
             assertThat(all.probability(1)).isEqualTo(Link.logistic(greatest));
             assertThat(fewer.probability(1))
-                    .isEqualTo(Link.logistic(Math.max(all.scored().scores[0], all.scored().scores[1])));
-            bySubject |= greatest == all.scored().scores[2];
+                    .isEqualTo(Link.logistic(
+                            Math.max(requireNonNull(all.scored()).scores[0], requireNonNull(all.scored()).scores[1])));
+            bySubject |= greatest == requireNonNull(all.scored()).scores[2];
         }
         assertThat(bySubject).as("the third score decides somewhere").isTrue();
     }

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,8 +60,8 @@ class RunSmoothingTest {
         double[] scores = new double[2 * paragraphs.size()];
         for (int p = 0; p < paragraphs.size(); p++) {
             session.classify(p);
-            scores[2 * p] = session.scored().scores[0];
-            scores[2 * p + 1] = session.scored().scores[1];
+            scores[2 * p] = requireNonNull(session.scored()).scores[0];
+            scores[2 * p + 1] = requireNonNull(session.scored()).scores[1];
         }
         Session smoothed = ParagraphClassifier.of(plain.with(smoothing)).session();
         smoothed.open(article);
@@ -69,8 +70,8 @@ class RunSmoothingTest {
             int p = i < paragraphs.size() ? i : random.nextInt(paragraphs.size());
             double gain = smoothing.gain(scores, 2, p, paragraphs.size());
             smoothed.classify(p);
-            assertThat(smoothed.scored().scores[0]).isEqualTo(scores[2 * p]);
-            assertThat(smoothed.scored().scores[1]).isEqualTo(scores[2 * p + 1] + gain);
+            assertThat(requireNonNull(smoothed.scored()).scores[0]).isEqualTo(scores[2 * p]);
+            assertThat(requireNonNull(smoothed.scored()).scores[1]).isEqualTo(scores[2 * p + 1] + gain);
             raised += gain > 0 ? 1 : 0;
         }
         assertThat(raised).isBetween(100, 2 * paragraphs.size() - 1);

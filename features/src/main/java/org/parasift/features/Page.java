@@ -1,6 +1,7 @@
 package org.parasift.features;
 
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.cohesion.DuplicateText;
 import org.parasift.features.cohesion.LexicalCohesion;
@@ -27,16 +28,25 @@ import org.parasift.token.Tokenizer;
  * <p>Reusable and not thread-safe. A reused page stops allocating.
  */
 public final class Page {
-    private static final int LAYOUT = 1;
-    private static final int VOCABULARY = 1 << 1;
-    private static final int CONTENT_WORDS = 1 << 2;
-    private static final int INTRODUCTIONS = 1 << 3;
-    private static final int DUPLICATES = 1 << 4;
-    private static final int LEXICAL = 1 << 5;
-    private static final int SEMANTIC = 1 << 6;
-    private static final int PASSAGES = 1 << 7;
-    private static final int SCORES = 1 << 8;
+    /*
+     * Analyses run through the one call in require(), which has too many targets for the JIT compiler to inline. With direct
+     * calls, it compiles each analysis again into every feature family that may trigger it.
+     */
+    private enum Analysis {
+        TOKENS,
+        LAYOUT,
+        VOCABULARY,
+        CONTENT_WORDS,
+        INTRODUCTIONS,
+        DUPLICATES,
+        LEXICAL,
+        SEMANTIC,
+        PASSAGES,
+        SCORES
+    }
 
+    private final Runnable[] analyses =
+            Stream.of(Analysis.values()).map(this::task).toArray(Runnable[]::new);
     private final ArticleText text = new ArticleText();
     private final ParagraphLayout layout = new ParagraphLayout();
     private final Vocabulary vocabulary = new Vocabulary();
@@ -50,9 +60,10 @@ public final class Page {
     private final StoryCohesion storyCohesion = new StoryCohesion();
     private final LineShapes lineShapes = new LineShapes();
 
-    /** The analyses of this article that have been made, a bit each. */
+    /** Has a bit for each analysis that is up to date. */
     private int made;
 
+    private Tokenizer tokenizer = Tokenizer.standard();
     private @Nullable Object reader;
     private @Nullable WordTable lexicon;
     private @Nullable LineCounts seenLines;
@@ -69,7 +80,7 @@ public final class Page {
     public void open(TokenizedArticle tokenized) {
         if (!text.isOf(tokenized)) {
             text.read(tokenized);
-            made = 0;
+            made = 1 << Analysis.TOKENS.ordinal();
         }
     }
 
@@ -80,7 +91,8 @@ public final class Page {
      * @param tokenizer the tokenizer
      */
     public void open(Article article, Tokenizer tokenizer) {
-        text.read(article, tokenizer);
+        text.copy(article);
+        this.tokenizer = tokenizer;
         made = 0;
     }
 
@@ -91,7 +103,8 @@ public final class Page {
      * @param tokenizer the tokenizer
      */
     public void open(String plain, Tokenizer tokenizer) {
-        text.read(plain, tokenizer);
+        text.copy(plain);
+        this.tokenizer = tokenizer;
         made = 0;
     }
 
@@ -104,7 +117,8 @@ public final class Page {
      * @param tokenizer the tokenizer
      */
     public void open(char[] chars, int from, int to, Tokenizer tokenizer) {
-        text.read(chars, from, to, tokenizer);
+        text.copy(chars, from, to);
+        this.tokenizer = tokenizer;
         made = 0;
     }
 
@@ -140,7 +154,7 @@ public final class Page {
      * @param into receives one count per paragraph
      */
     public void countLinesOfOneShape(float[] into) {
-        lineShapes.count(text, into);
+        lineShapes.count(text(), into);
     }
 
     /** {@return the article's characters, in a buffer that may be longer and must not be modified} */
@@ -148,12 +162,12 @@ public final class Page {
         return text.chars();
     }
 
-    /** Whether an extractor was the last to call {@link #readBy}. */
+    /** Returns whether an extractor was the last to call {@link #readBy}. */
     boolean isReadBy(Object extractor) {
         return reader == extractor;
     }
 
-    /** Says which extractor reads the page from now on, and what it has learned; what depends on that is found anew. */
+    /** Attaches an extractor and its learned tables, and discards the analyses that depend on them. */
     void readBy(
             Object extractor,
             @Nullable WordTable newLexicon,
@@ -163,94 +177,93 @@ public final class Page {
         lexicon = newLexicon;
         seenLines = newSeenLines;
         scores = newScores;
-        made &= LAYOUT | VOCABULARY;
+        made &= 1 << Analysis.TOKENS.ordinal() | 1 << Analysis.LAYOUT.ordinal() | 1 << Analysis.VOCABULARY.ordinal();
     }
 
     ArticleText text() {
+        require(Analysis.TOKENS);
         return text;
     }
 
-    /** Room for counting what a paragraph looks like. */
+    /** Returns the reusable counter of shape features. */
     ShapeCounter shapeCounter() {
         return shapeCounter;
     }
 
     ParagraphLayout layout() {
-        if (isDue(LAYOUT)) {
-            layout.read(text);
-        }
+        require(Analysis.LAYOUT);
         return layout;
     }
 
     Vocabulary vocabulary() {
-        if (isDue(VOCABULARY)) {
-            vocabulary.read(text.tokens());
-        }
+        require(Analysis.VOCABULARY);
         return vocabulary;
     }
 
     ContentWords contentWords() {
-        if (isDue(CONTENT_WORDS)) {
-            contentWords.read(text, layout(), vocabulary(), lexicon);
-        }
+        require(Analysis.CONTENT_WORDS);
         return contentWords;
     }
 
     NameIntroductions introductions() {
-        if (isDue(INTRODUCTIONS)) {
-            introductions.find(text, vocabulary(), contentWords());
-        }
+        require(Analysis.INTRODUCTIONS);
         return introductions;
     }
 
     DuplicateText duplicates() {
-        if (isDue(DUPLICATES)) {
-            duplicates.find(text, vocabulary(), contentWords());
-        }
+        require(Analysis.DUPLICATES);
         return duplicates;
     }
 
     LexicalCohesion lexicalCohesion() {
-        if (isDue(LEXICAL)) {
-            lexicalCohesion.find(contentWords(), paragraphs());
-        }
+        require(Analysis.LEXICAL);
         return lexicalCohesion;
     }
 
-    /** To be called only while an extractor with a lexicon reads the page. */
+    /** Requires an attached extractor with a lexicon. */
     SemanticCohesion semanticCohesion() {
-        if (isDue(SEMANTIC)) {
-            semanticCohesion.find(contentWords(), paragraphs(), Objects.requireNonNull(lexicon));
-        }
+        require(Analysis.SEMANTIC);
         return semanticCohesion;
     }
 
-    /** To be called only while an extractor with a lexicon reads the page. */
+    /** Requires an attached extractor with a lexicon. */
     PassageCohesion passageCohesion() {
-        if (isDue(PASSAGES)) {
-            passageCohesion.find(contentWords(), semanticCohesion(), paragraphs());
-        }
+        require(Analysis.PASSAGES);
         return passageCohesion;
     }
 
-    /** To be called only while an extractor with a {@link TextScorer} reads the page. */
+    /** Requires an attached extractor with a {@link TextScorer}. */
     ArticleScores scores() {
-        ArticleScores known = Objects.requireNonNull(scores);
-        if (isDue(SCORES)) {
-            known.find();
-        }
-        return known;
+        require(Analysis.SCORES);
+        return Objects.requireNonNull(scores);
     }
 
-    /** Lines that were seen elsewhere; to be called only while an extractor with a {@link LineMemory} reads the page. */
+    /** Returns the lines seen in other articles. Requires an attached extractor with a {@link LineMemory}. */
     LineCounts seenLines() {
         return Objects.requireNonNull(seenLines);
     }
 
-    /** Whether an analysis has yet to be made; from now on it counts as made. */
-    private boolean isDue(int analysis) {
-        boolean due = (made & analysis) == 0;
-        made |= analysis;
-        return due;
+    /** Runs an analysis unless it is up to date. */
+    private void require(Analysis analysis) {
+        int bit = 1 << analysis.ordinal();
+        if ((made & bit) == 0) {
+            made |= bit;
+            analyses[analysis.ordinal()].run();
+        }
+    }
+
+    private Runnable task(Analysis analysis) {
+        return switch (analysis) {
+            case TOKENS -> () -> text.tokenize(tokenizer);
+            case LAYOUT -> () -> layout.read(text());
+            case VOCABULARY -> () -> vocabulary.read(text().tokens());
+            case CONTENT_WORDS -> () -> contentWords.read(text(), layout(), vocabulary(), lexicon);
+            case INTRODUCTIONS -> () -> introductions.find(text(), vocabulary(), contentWords());
+            case DUPLICATES -> () -> duplicates.find(text(), vocabulary(), contentWords());
+            case LEXICAL -> () -> lexicalCohesion.find(contentWords(), paragraphs());
+            case SEMANTIC -> () -> semanticCohesion.find(contentWords(), paragraphs(), Objects.requireNonNull(lexicon));
+            case PASSAGES -> () -> passageCohesion.find(contentWords(), semanticCohesion(), paragraphs());
+            case SCORES -> () -> Objects.requireNonNull(scores).find();
+        };
     }
 }

@@ -46,26 +46,36 @@ public final class ArticleText {
         source = tokenized;
     }
 
-    /** Takes over an article and tokenizes it. */
+    /** Copies and tokenizes an article. */
     public void read(Article article, Tokenizer tokenizer) {
         copy(article);
         tokenize(tokenizer);
     }
 
-    /** Takes over a plain text as an article of one paragraph; blank text too is one. */
+    /** Copies and tokenizes a text as an article of one paragraph, even if it is blank. */
     public void read(String plain, Tokenizer tokenizer) {
-        reserve(plain.length(), 1);
-        plain.getChars(0, length, chars, 0);
-        setParagraph(0, 0, length, 0);
+        copy(plain);
         tokenize(tokenizer);
     }
 
-    /** The same of chars in an array. */
+    /** Copies and tokenizes a range of characters as an article of one paragraph. */
     public void read(char[] plain, int from, int to, Tokenizer tokenizer) {
+        copy(plain, from, to);
+        tokenize(tokenizer);
+    }
+
+    /** Copies a text as an article of one paragraph, without tokenizing it. */
+    public void copy(String plain) {
+        reserve(plain.length(), 1);
+        plain.getChars(0, length, chars, 0);
+        setParagraph(0, 0, length, 0);
+    }
+
+    /** Copies a range of characters as an article of one paragraph, without tokenizing it. */
+    public void copy(char[] plain, int from, int to) {
         reserve(to - from, 1);
         System.arraycopy(plain, from, chars, 0, length);
         setParagraph(0, 0, length, 0);
-        tokenize(tokenizer);
     }
 
     /** The chars of the whole article, normalized; there may be others behind each paragraph. To be read only. */
@@ -111,8 +121,8 @@ public final class ArticleText {
         return firstToken[paragraph + 1];
     }
 
-    /** Returns whether the chars of a paragraph are others than in the article, so that its tokens stand elsewhere. */
-    private boolean copy(Article article) {
+    /** Copies an article without tokenizing it. Returns whether normalization moved any characters. */
+    public boolean copy(Article article) {
         reserve(article.text().length(), article.paragraphs().size());
         article.text().getChars(0, length, chars, 0);
         boolean changed = false;
@@ -132,7 +142,8 @@ public final class ArticleText {
         block[p] = newBlock;
     }
 
-    private void tokenize(Tokenizer tokenizer) {
+    /** Tokenizes the text that was copied last. */
+    public void tokenize(Tokenizer tokenizer) {
         tokens = ownTokens;
         tokens.clear();
         for (int p = 0; p < paragraphs; p++) {

@@ -45,7 +45,7 @@ public final class LineKeys {
         long key = TEMPLATE;
         boolean inName = false;
         for (int i = first; i < end; i++) {
-            boolean name = i > first && Character.isUpperCase(text.chars()[tokens.start(i)]);
+            boolean name = i > first && Chars.isUpper(text.chars()[tokens.start(i)]);
             if (!name) {
                 key = FeatureKeys.mix(key, tokens.kind(i) == TokenKind.NUMBER ? NUMBER : tokens.hash(i));
             } else if (!inName) {

@@ -55,12 +55,12 @@ public final class LineShapes {
 
     /** A word in small letters, one with a capital, a number, or the char itself. */
     private static int kind(char c, int last) {
-        if (Character.isUpperCase(c)) {
+        if (Chars.isUpper(c)) {
             return 'A';
         }
-        if (Character.isLetter(c)) {
+        if (Chars.isLetter(c)) {
             return last == 'A' ? 'A' : 'a';
         }
-        return Character.isDigit(c) ? '0' : c;
+        return Chars.isDigit(c) ? '0' : c;
     }
 }

@@ -92,13 +92,13 @@ public final class ParagraphLayout {
             return Beginning.OTHER;
         }
         char c = text[start];
-        if (Character.isUpperCase(c)) {
+        if (Chars.isUpper(c)) {
             return Beginning.UPPER;
         }
-        if (Character.isLetter(c)) {
+        if (Chars.isLetter(c)) {
             return Beginning.LOWER;
         }
-        if (Character.isDigit(c)) {
+        if (Chars.isDigit(c)) {
             return Beginning.DIGIT;
         }
         if (isQuote(c)) {
@@ -125,10 +125,10 @@ public final class ParagraphLayout {
         if (last < end - 1) {
             return Ending.QUOTE;
         }
-        if (Character.isLetter(c)) {
+        if (Chars.isLetter(c)) {
             return Ending.LETTER;
         }
-        if (Character.isDigit(c)) {
+        if (Chars.isDigit(c)) {
             return Ending.DIGIT;
         }
         if (c == ':') {

@@ -34,7 +34,7 @@ public final class ShapeCounter {
 
     static {
         for (char c = 0; c < 0x80; c++) {
-            ACTION[c] = Character.isWhitespace(c) || Character.isSpaceChar(c) ? OTHER_SPACE : MARK;
+            ACTION[c] = Chars.isSpace(c) ? OTHER_SPACE : MARK;
         }
         Arrays.fill(ACTION, 'a', 'z' + 1, NOTHING);
         ACTION[' '] = NOTHING;
@@ -150,15 +150,15 @@ public final class ShapeCounter {
                                 && isDigit(text[i + 2]);
                         address |= follows(text, i, end, "://");
                     }
-                    case AT_SIGN -> address |= i + 1 < end && Character.isLetterOrDigit(text[i + 1]);
+                    case AT_SIGN -> address |= i + 1 < end && Chars.isLetterOrDigit(text[i + 1]);
                     case BEYOND_ASCII -> {
                         if (c >= '\u2010' && c <= '\u2027') { // dashes, quotation marks, points: most of it
                             marks++;
                             curlyOpen += c == '“' ? 1 : c == '”' ? -1 : 0;
-                        } else if (Character.isLetterOrDigit(c)) {
-                            capitals += Character.isUpperCase(c) ? 1 : 0;
+                        } else if (Chars.isLetterOrDigit(c)) {
+                            capitals += Chars.isUpper(c) ? 1 : 0;
                         } else {
-                            marks += Character.isWhitespace(c) || Character.isSpaceChar(c) ? 0 : 1;
+                            marks += Chars.isSpace(c) ? 0 : 1;
                         }
                     }
                     default -> {}
@@ -192,7 +192,7 @@ public final class ShapeCounter {
             if (c == ' ') {
                 return true;
             }
-            if (c == '.' || c == '!' || c == '?' || Character.isLetterOrDigit(c)) {
+            if (c == '.' || c == '!' || c == '?' || Chars.isLetterOrDigit(c)) {
                 return false;
             }
         }
@@ -237,8 +237,8 @@ public final class ShapeCounter {
         for (int i = start; i < colon; i++) {
             boolean begins = i == start || Character.isWhitespace(text[i - 1]);
             labelWords += begins && !Character.isWhitespace(text[i]) ? 1 : 0;
-            small |= Character.isLowerCase(text[i]);
-            capital |= Character.isUpperCase(text[i]);
+            small |= Chars.isLower(text[i]);
+            capital |= Chars.isUpper(text[i]);
         }
         labelCapitals = capital && !small;
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.parasift.features.text.Chars;
 import org.parasift.text.Article;
 
 /**
@@ -206,7 +207,7 @@ final class LineGroups {
         int space = line.lastIndexOf(' ');
         return space > 0
                 && (",(“".indexOf(line.charAt(line.length() - 1)) >= 0
-                        || (line.endsWith("-") && Character.isLetter(line.charAt(line.length() - 2)))
+                        || (line.endsWith("-") && Chars.isLetter(line.charAt(line.length() - 2)))
                         || (line.indexOf(' ') < space && OPEN_WORDS.contains(line.substring(space + 1))));
     }
 
@@ -220,7 +221,7 @@ final class LineGroups {
     /** Whether a line starts with an ordinary lower-case word, unlike "iPhone", "example.org" or "user42". */
     private static boolean startsLowerCase(String line) {
         int end = 0;
-        while (end < line.length() && Character.isLowerCase(line.charAt(end))) {
+        while (end < line.length() && Chars.isLower(line.charAt(end))) {
             end++;
         }
         return end > 0

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.features.text.Chars;
 
 /**
  * Detects the {@link LineForm}s that depend on one line alone. Phrases are compared in lower case, without surrounding
@@ -159,7 +160,7 @@ final class LinePatterns {
         LineForm form = byBeginning(line, last);
         if (form != null) {
             return form;
-        } else if ((Character.isDigit(first) || first == '#' || first == '(')
+        } else if ((Chars.isDigit(first) || first == '#' || first == '(')
                 && NUMBER.matcher(line).matches()) {
             return LineForm.NUMBERED;
         } else if (last == ':') {
@@ -204,7 +205,7 @@ final class LinePatterns {
         int length = line.length();
         if (length < LONGEST_HEADLINE && length > SHORTEST_HEADLINE && "»›→".indexOf(line.charAt(length - 1)) >= 0) {
             return LineForm.POINTER;
-        } else if (Character.isDigit(line.charAt(length - 1))
+        } else if (Chars.isDigit(line.charAt(length - 1))
                 && line.contains("(@")
                 && POST_DATE
                         .matcher(line.substring(Math.max(0, length - 2 * SHORTEST_PROSE)))
@@ -237,10 +238,10 @@ final class LinePatterns {
     private static String phrase(String text) {
         int from = 0;
         int to = text.length();
-        while (from < to && !Character.isLetterOrDigit(text.charAt(from))) {
+        while (from < to && !Chars.isLetterOrDigit(text.charAt(from))) {
             from++;
         }
-        while (to > from && !Character.isLetterOrDigit(text.charAt(to - 1))) {
+        while (to > from && !Chars.isLetterOrDigit(text.charAt(to - 1))) {
             to--;
         }
         return text.substring(from, to).toLowerCase(Locale.ROOT).replace('’', '\'');

@@ -1,5 +1,7 @@
 package org.parasift.classify.internal.text;
 
+import org.parasift.features.text.Chars;
+
 /** Finds the ends of English sentences without allocating, including ends that lack the following space. */
 public final class SentenceEnds {
     private static final String CLOSERS = "\"”’')]";
@@ -18,8 +20,8 @@ public final class SentenceEnds {
                 // said. The      said.The      but not: 3.5      example.org
                 if (end + 1 < text.length()
                         && (text.charAt(end) == ' '
-                                ? !Character.isLowerCase(text.charAt(end + 1))
-                                : Character.isUpperCase(text.charAt(end)))) {
+                                ? !Chars.isLower(text.charAt(end + 1))
+                                : Chars.isUpper(text.charAt(end)))) {
                     return end;
                 }
             }
@@ -39,15 +41,13 @@ public final class SentenceEnds {
     /** Whether the period at {@code dot} follows an initial or a short title, as in "U.S." or "Gen.". */
     static boolean isAbbreviation(String text, int dot) {
         int start = dot;
-        while (start > 0 && dot - start < 4 && Character.isLetter(text.charAt(start - 1))) {
+        while (start > 0 && dot - start < 4 && Chars.isLetter(text.charAt(start - 1))) {
             start--;
         }
         int letters = dot - start;
         return letters > 0
                 && text.charAt(dot) == '.'
                 && (letters == 1
-                        || (letters < 4
-                                && Character.isUpperCase(text.charAt(start))
-                                && Character.isLowerCase(text.charAt(dot - 1))));
+                        || (letters < 4 && Chars.isUpper(text.charAt(start)) && Chars.isLower(text.charAt(dot - 1))));
     }
 }
