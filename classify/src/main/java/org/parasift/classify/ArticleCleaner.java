@@ -1,7 +1,11 @@
 package org.parasift.classify;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -24,7 +28,15 @@ public final class ArticleCleaner {
     private final PhraseRules rules;
     private final double keepAtLeast;
 
-    private ArticleCleaner(ParagraphClassifier classifier, PhraseRules rules, double keepAtLeast) {
+    /** Tests whether an article with a given title is exempt from the topic filter. */
+    private final BiPredicate<Article, String> exempt;
+
+    private ArticleCleaner(
+            ParagraphClassifier classifier,
+            PhraseRules rules,
+            double keepAtLeast,
+            BiPredicate<Article, String> exempt) {
+        this.exempt = exempt;
         this.classifier = classifier;
         this.rules = rules;
         this.keepAtLeast = keepAtLeast;
@@ -32,7 +44,7 @@ public final class ArticleCleaner {
 
     /**
      * Creates a cleaner that uses the built-in models for English text and for web pages. It also removes English
-     * articles that are not about geopolitics, unless you call {@link #anySubject()}.
+     * articles that are not about geopolitics, unless you call {@link #anyTopic()}.
      *
      * @return a cleaner with no phrase rules
      */
@@ -47,7 +59,8 @@ public final class ArticleCleaner {
      * @return a cleaner with no phrase rules
      */
     public static ArticleCleaner of(ParagraphClassifier classifier) {
-        return new ArticleCleaner(Objects.requireNonNull(classifier, "classifier"), PhraseRules.NONE, 0);
+        return new ArticleCleaner(
+                Objects.requireNonNull(classifier, "classifier"), PhraseRules.NONE, 0, (article, title) -> false);
     }
 
     /**
@@ -68,7 +81,9 @@ public final class ArticleCleaner {
      * @return the cleaned text, the removed spans and the outcome
      */
     public CleanedArticle clean(Article article) {
-        return new CleanedArticle(article, classifier, rules.classify(classifier, article), keepAtLeast);
+        boolean rescued = exempt.test(article, classifier.title());
+        ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
+        return new CleanedArticle(article, own, rules.classify(own, article), keepAtLeast, rescued);
     }
 
     /**
@@ -99,7 +114,7 @@ public final class ArticleCleaner {
      * @return a cleaner with the new classifier
      */
     public ArticleCleaner with(UnaryOperator<ParagraphClassifier> change) {
-        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast);
+        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast, exempt);
     }
 
     /**
@@ -107,20 +122,77 @@ public final class ArticleCleaner {
      *
      * @return a cleaner for articles on any topic
      */
+    public ArticleCleaner anyTopic() {
+        return with(ParagraphClassifier::anyTopic);
+    }
+
+    /**
+     * Disables the topic filter. This is the earlier name of {@link #anyTopic()}.
+     *
+     * @return a cleaner for articles on any topic
+     */
     public ArticleCleaner anySubject() {
-        return new ArticleCleaner(classifier.with(classifier.model().anySubject()), rules, keepAtLeast);
+        return with(own -> own.with(own.model().anySubject()));
+    }
+
+    /**
+     * Exempts articles from the topic filter by their {@linkplain Article#id() id}. Their boilerplate is still removed.
+     *
+     * @param ids the ids to add, which must match exactly
+     * @return a cleaner with the additional exemptions
+     */
+    public ArticleCleaner keepIds(Collection<String> ids) {
+        Set<String> copy = Set.copyOf(ids);
+        return keepArticlesIf(article -> copy.contains(article.id()));
+    }
+
+    /**
+     * Exempts articles from the topic filter if their text or {@linkplain #withTitle(String) title} contains one of the
+     * phrases. Their boilerplate is still removed. Phrases match as in {@link #keep}.
+     *
+     * @param phrases the phrases to add
+     * @return a cleaner with the additional exemptions
+     * @throws IllegalArgumentException if a phrase contains no word
+     */
+    public ArticleCleaner keepArticlesWith(String... phrases) {
+        PhraseRules wanted = new PhraseRules(List.of(phrases), List.of());
+        return exempting(
+                (article, title) -> wanted.matches(ParagraphSplitter.split("", title)) || wanted.matches(article));
+    }
+
+    /**
+     * Exempts articles from the topic filter by any condition. Their boilerplate is still removed.
+     *
+     * @param condition a thread-safe test
+     * @return a cleaner with the additional exemptions
+     */
+    public ArticleCleaner keepArticlesIf(Predicate<Article> condition) {
+        return exempting((article, title) -> condition.test(article));
+    }
+
+    private ArticleCleaner exempting(BiPredicate<Article, String> more) {
+        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt.or(more));
     }
 
     /**
      * Moves the threshold of the topic filter. Lower values keep more articles.
      *
-     * @param probability the probability of geopolitics below which an article is removed
+     * @param probability the topic probability below which an article is removed
      * @return a cleaner with this threshold
      * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no topic model
      */
+    public ArticleCleaner topicThreshold(double probability) {
+        return with(own -> own.with(own.model().withSubjectThreshold(probability)));
+    }
+
+    /**
+     * Moves the threshold of the topic filter. This is the earlier name of {@link #topicThreshold}.
+     *
+     * @param probability the topic probability below which an article is removed
+     * @return a cleaner with this threshold
+     */
     public ArticleCleaner subjectThreshold(double probability) {
-        return new ArticleCleaner(
-                classifier.with(classifier.model().withSubjectThreshold(probability)), rules, keepAtLeast);
+        return topicThreshold(probability);
     }
 
     /**
@@ -130,7 +202,17 @@ public final class ArticleCleaner {
      * @return a cleaner for the article with that title
      */
     public ArticleCleaner withTitle(Supplier<String> title) {
-        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast);
+        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast, exempt);
+    }
+
+    /**
+     * Sets an article's title as evidence of its topic. This is cheap enough to call for each article.
+     *
+     * @param title the title, or an empty string
+     * @return a cleaner for the article with that title
+     */
+    public ArticleCleaner withTitle(String title) {
+        return with(own -> own.withTitle(title));
     }
 
     /**
@@ -142,7 +224,8 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if a phrase contains no word
      */
     public ArticleCleaner keep(String... phrases) {
-        return new ArticleCleaner(classifier, new PhraseRules(concat(rules.keep, phrases), rules.drop), keepAtLeast);
+        return new ArticleCleaner(
+                classifier, new PhraseRules(concat(rules.keep, phrases), rules.drop), keepAtLeast, exempt);
     }
 
     /**
@@ -153,7 +236,8 @@ public final class ArticleCleaner {
      * @throws IllegalArgumentException if a phrase contains no word
      */
     public ArticleCleaner drop(String... phrases) {
-        return new ArticleCleaner(classifier, new PhraseRules(rules.keep, concat(rules.drop, phrases)), keepAtLeast);
+        return new ArticleCleaner(
+                classifier, new PhraseRules(rules.keep, concat(rules.drop, phrases)), keepAtLeast, exempt);
     }
 
     /**
@@ -168,7 +252,7 @@ public final class ArticleCleaner {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("fraction " + fraction + " (expected 0 to 1)");
         }
-        return new ArticleCleaner(classifier, rules, fraction);
+        return new ArticleCleaner(classifier, rules, fraction, exempt);
     }
 
     /**
@@ -178,7 +262,7 @@ public final class ArticleCleaner {
      * @return a cleaner for articles from that site
      */
     public ArticleCleaner forSite(Supplier<String> site) {
-        return new ArticleCleaner(classifier.forSite(site), rules, keepAtLeast);
+        return new ArticleCleaner(classifier.forSite(site), rules, keepAtLeast, exempt);
     }
 
     private static List<String> concat(List<String> first, String[] second) {

@@ -15,12 +15,19 @@ public final class CleanedArticle {
     private final List<Verdict> verdicts;
     private final List<String> rules;
     private final Outcome outcome;
+    private final boolean rescued;
     private final @Nullable Topic topic;
     private final List<ParagraphCuts.Span> cuts;
 
     private @Nullable List<RemovedSpan> removed;
 
-    CleanedArticle(Article original, ParagraphClassifier classifier, PhraseRules.Result result, double keepAtLeast) {
+    CleanedArticle(
+            Article original,
+            ParagraphClassifier classifier,
+            PhraseRules.Result result,
+            double keepAtLeast,
+            boolean rescued) {
+        this.rescued = rescued;
         this.original = original;
         this.classifier = classifier;
         this.verdicts = Collections.unmodifiableList(result.verdicts());
@@ -66,6 +73,11 @@ public final class CleanedArticle {
     /** {@return what happened to the article as a whole} */
     public Outcome outcome() {
         return outcome;
+    }
+
+    /** {@return whether an id, phrase or condition {@linkplain ArticleCleaner#keepIds exempted} the article from the topic filter} */
+    public boolean isRescued() {
+        return rescued;
     }
 
     /** {@return whether the article is off-topic and all its paragraphs are removed} */

@@ -183,6 +183,10 @@ public final class ParagraphClassifier {
         return of(other).with(settings).with(markup);
     }
 
+    String title() {
+        return settings.title();
+    }
+
     private ParagraphClassifier with(ArticleSettings other) {
         return new ParagraphClassifier(model, sessions, other, markup);
     }

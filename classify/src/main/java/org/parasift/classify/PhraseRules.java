@@ -13,26 +13,25 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Phrases by which paragraphs are kept or dropped whatever the model says. A phrase is found where its words stand in a row,
- * each as a whole; letter case, accents' form, invisible marks and what stands between words do not matter. A paragraph with
- * a phrase to keep stays although it has one to drop. Thread-safe.
+ * Overrides the model for paragraphs that contain a phrase. A phrase matches consecutive whole words, ignoring case, Unicode
+ * normalization, invisible characters and punctuation. Keep phrases take precedence over drop phrases. Thread-safe.
  */
 final class PhraseRules {
     static final PhraseRules NONE = new PhraseRules(List.of(), List.of());
 
-    /** By their first word. */
+    /** The phrases by the hash of their first word. */
     private final Map<Long, List<Phrase>> phrases = new HashMap<>();
 
     final List<String> keep;
     final List<String> drop;
 
-    /** A phrase with the hashes of its words; of several in a paragraph the one of the least rank counts. */
+    /** A phrase and the hashes of its words. If several match a paragraph, the lowest rank wins. */
     private record Phrase(boolean keep, String text, int rank, List<Long> words) {}
 
-    /** What a model and the phrases say of an article; a reason is the phrase that decided, or empty. */
+    /** The final predictions, and for each the phrase that decided it or an empty string. */
     record Result(List<Verdict> verdicts, List<String> reasons) {}
 
-    /** Phrases to keep and to drop, each with a word; of those that a paragraph has the first is its reason. */
+    /** Creates rules from phrases that each contain a word. The first match in list order is reported as the reason. */
     PhraseRules(List<String> keep, List<String> drop) {
         this.keep = List.copyOf(keep);
         this.drop = List.copyOf(drop);
@@ -62,8 +61,8 @@ final class PhraseRules {
     }
 
     /**
-     * Has a model judge an article, and the phrases have the last word. There the label agrees with the decision, with
-     * probability 1; where the model has no label for it, it stays.
+     * Classifies an article and applies the phrases. A match has probability 1 and the label that agrees with its decision, if
+     * the model has one.
      */
     Result classify(ParagraphClassifier classifier, Article article) {
         List<Verdict> verdicts = new ArrayList<>(classifier.classify(article));
@@ -88,7 +87,12 @@ final class PhraseRules {
         return new Result(verdicts, reasons);
     }
 
-    /** The phrase that decides on each paragraph, if one does. */
+    /** Returns whether any paragraph contains a phrase. */
+    boolean matches(Article article) {
+        return deciding(article).stream().anyMatch(Optional::isPresent);
+    }
+
+    /** Returns the winning phrase of each paragraph, if any. */
     private List<Optional<Phrase>> deciding(Article article) {
         int paragraphs = article.paragraphs().size();
         if (isEmpty()) {
@@ -101,7 +105,7 @@ final class PhraseRules {
             for (int i = tokenized.first(p); i < tokenized.end(p); i++) {
                 for (Phrase phrase : phrases.getOrDefault(tokenized.tokens().hash(i), List.of())) {
                     if ((best.isEmpty() || phrase.rank < best.get().rank)
-                            && stands(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
+                            && occursAt(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
                         best = Optional.of(phrase);
                     }
                 }
@@ -111,7 +115,7 @@ final class PhraseRules {
         return found;
     }
 
-    private static boolean stands(List<Long> words, Tokens tokens, int from, int end) {
+    private static boolean occursAt(List<Long> words, Tokens tokens, int from, int end) {
         if (words.size() > end - from) {
             return false;
         }

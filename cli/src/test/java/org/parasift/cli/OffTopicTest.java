@@ -140,6 +140,43 @@ class OffTopicTest {
         assertThat(out).content().contains(FOOTBALL + "\n" + TEASER);
     }
 
+    @Test
+    void listedArticlesAreCleanedAsWithAnyTopic() throws IOException {
+        Path ids = Files.writeString(root.resolve("ids.txt"), "\uFEFFb \r\n\r\nzz\r\n");
+        Run run =
+                clean(Samples.csv() + Samples.row("d", FOOTBALL), "--to", "csv", "--keep-ids", ids, "--skip-off-topic");
+        assertThat(run.out())
+                .isEqualTo(clean(Samples.csv(), "--to", "csv", "--any-topic").out())
+                .contains(FOOTBALL)
+                .doesNotContain(TEASER);
+        assertThat(run.err())
+                .contains("--keep-ids: 1 id matched no record: 'zz'")
+                .containsPattern("2 articles off-topic.*: 1 left out, 1 kept;");
+        assertThat(run.code()).isZero();
+    }
+
+    @Test
+    void aTableWithoutIdsIsRescuedByTheIdsThatCleanGivesIt() throws IOException {
+        Path in = Files.writeString(root.resolve("news.csv"), "text\n\"" + TALKS + "\"\n\"" + FOOTBALL + "\"\n");
+        String id = Run.in(root, "", "clean", in, "--to", "jsonl")
+                .lines()[1]
+                .replaceFirst(".*\"id\": \"([^\"]*)\".*", "$1");
+        Path ids = Files.writeString(root.resolve("ids.txt"), id);
+        assertThat(Run.in(root, "", "clean", in, "--keep-ids", ids).out()).isEqualTo(TALKS + "\n" + FOOTBALL + "\n");
+    }
+
+    @Test
+    void aPhraseInTheTextOrTitleRescuesTheArticle() {
+        String table = "id,title,text\n" + Samples.row("b", FOOTBALL);
+        assertThat(clean(table, "--keep-articles-with", "CUP FINAL").out()).isEqualTo(FOOTBALL + "\n");
+        assertThat(clean(table, "--keep-articles-with", "news").out()).isEqualTo(FOOTBALL + "\n");
+        assertThat(clean(table, "--keep-articles-with", "goal").out()).isEmpty();
+        assertThat(clean(table, "--keep-articles-with", "!").code()).isEqualTo(ExitCode.WRONG_USAGE);
+        assertThat(Run.in(root, table, "classify", "-", "--to", "labels", "--keep-articles-with", "coach")
+                        .out())
+                .isEqualTo("on-topic\non-topic\non-topic\nspam\n");
+    }
+
     private Run clean(String input, Object... options) {
         List<Object> words = new ArrayList<>(List.of("clean", "-"));
         words.addAll(List.of(options));

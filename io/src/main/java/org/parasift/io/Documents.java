@@ -263,6 +263,11 @@ public final class Documents implements Iterator<Document>, Closeable {
         share.onIdle(action);
     }
 
+    /** {@return whether the open input can be read without blocking, so that an {@linkplain #onIdle idle action} can stop early} */
+    public boolean isInputReady() {
+        return share.isReady();
+    }
+
     /**
      * Returns the reading progress.
      *

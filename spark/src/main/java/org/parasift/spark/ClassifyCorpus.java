@@ -16,8 +16,12 @@ import org.parasift.cli.command.ArticleOptions;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.train.io.Notices;
@@ -25,6 +29,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -70,6 +75,21 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final MarkupOptions markup = new MarkupOptions();
+
+    @Mixin
+    private final RescueOptions rescueOptions = new RescueOptions();
+
+    @Option(
+            names = "--skip-off-topic",
+            description = "Leave off-topic articles out instead of writing them with an empty cleaned text.")
+    private boolean skipOffTopic;
+
+    @Option(
+            names = "--rejects",
+            paramLabel = "FOLDER",
+            description =
+                    "With --skip-off-topic, write the rows of those articles to FOLDER, on the output's file system.")
+    private @Nullable String rejects;
 
     @Option(
             names = "--site-memory",
@@ -122,6 +142,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (rejects != null && !skipOffTopic) {
+            throw new ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "--rejects requires --skip-off-topic");
+        }
         requireVersion(org.apache.spark.package$.MODULE$.SPARK_VERSION());
         boolean own = SparkSession.getDefaultSession().isEmpty();
         SparkSession spark =
@@ -139,6 +163,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
             MarkupChoice pages = markup.read(model);
             Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
             articles.readFor(read);
+            if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
+                throw new NoModelException(
+                        model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");
+            }
             if (siteMemory) {
                 SiteLines.requireUse(read);
             }
@@ -165,11 +193,14 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Configuration configuration = spark.sparkContext().hadoopConfiguration();
         String out = names.get(names.size() - 1);
         CorpusOutput output = CorpusOutput.open(out, configuration, resume);
+        CorpusOutput skipped = skipOffTopic ? output.rejects(rejects, configuration, resume) : null;
+        Rescue rescue = rescueOptions.read();
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
         String command = (articles.readOptions() + " " + partSize + " " + siteMemory + " " + to + " "
-                        + ModelOption.fingerprint(read) + pages.text() + " " + CorpusFile.checksum(files))
+                        + ModelOption.fingerprint(read) + pages.text() + rescue.text()
+                        + (skipOffTopic ? " skip " + rejects : "") + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
             console.say("done      nothing to resume in " + out + ", which is complete");
@@ -178,8 +209,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
         CorpusRun run = new CorpusRun(
                 spark,
                 articles.readOptions(),
-                SharedModel.of(read, pages, spark),
+                SharedModel.of(read, pages, rescue, spark),
                 output,
+                skipped,
                 to == To.PARQUET ? "parquet" : "json",
                 Folders.of(files));
         TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), siteMemory, command);
@@ -187,7 +219,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
         report.reasons.forEach(console::complain);
         console.counts().add(report.records);
         report.failed.forEach(console.counts()::fail);
-        console.counts().tell("");
+        rescue.tellUnmatched(console, report.rescuedIds);
+        console.counts()
+                .tell(skipOffTopic ? "; " + Figures.count(report.skipped, "off-topic article") + " left out" : "");
         return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;
     }
 

@@ -22,6 +22,7 @@ import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.util.functional.FutureIO;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.train.corpus.InputException;
@@ -41,12 +42,15 @@ import org.parasift.train.corpus.InputException;
  * <p>A batch that has counts is never classified again. Moving its files to their final names is idempotent.
  */
 final class CorpusOutput {
+    /** The partition column that separates off-topic rows while a batch is written. */
+    static final String REJECTED = "parasift_rejected";
+
     private static final String SUCCESS = "_SUCCESS";
     private static final String COUNTS = "_counts";
     private static final String MODEL = "_model.psm";
 
     /** Matches a partition number, a piece number and the suffix. */
-    private static final Pattern PART = Pattern.compile("part-([0-9]+)-[0-9a-f-]{36}-c([0-9]+)(?:-[^.]*)?(\\..*)");
+    private static final Pattern PART = Pattern.compile("part-([0-9]+)-[0-9a-f-]{36}[-.]c([0-9]+)(?:-[^.]*)?(\\..*)");
 
     private static final int RENAME_THREADS = 16;
 
@@ -77,6 +81,18 @@ final class CorpusOutput {
             throw new InputException(name, 0, "a folder that contains unrelated files", "a new one");
         }
         return output;
+    }
+
+    /** Opens the folder for off-topic rows. Without a name, it is a work folder that is deleted when the run completes. */
+    CorpusOutput rejects(@Nullable String name, Configuration configuration, boolean resume) throws IOException {
+        if (name == null) {
+            return new CorpusOutput(new Path(folder, "_parasift/rejects"), files);
+        }
+        CorpusOutput other = open(name, configuration, resume);
+        if (!other.files.getUri().equals(files.getUri()) || other.pattern().equals(pattern())) {
+            throw new InputException(name, 0, "unusable for --rejects", "another folder on the output's file system");
+        }
+        return other;
     }
 
     /**
@@ -153,8 +169,9 @@ final class CorpusOutput {
      *
      * @param prefix the text before each file's number
      * @param first the number of the first file
+     * @param rejects receives the files of off-topic rows, if the batch is partitioned by {@link #REJECTED}
      */
-    void place(int batch, String prefix, int first, String counts) throws IOException {
+    void place(int batch, String prefix, int first, String counts, @Nullable CorpusOutput rejects) throws IOException {
         Path work = work(batch);
         if (files.exists(done(batch))) {
             return;
@@ -178,7 +195,8 @@ final class CorpusOutput {
                         part.group(3));
             }
             // JSONL is written by the text source, which chooses its own suffix.
-            Path other = moves.put(new Path(folder, name.replace(".txt", ".json")), file);
+            Path target = (rejects != null && relative.contains(REJECTED + "=true")) ? rejects.folder : folder;
+            Path other = moves.put(new Path(target, name.replace(".txt", ".json")), file);
             if (other != null) {
                 throw new IOException(file + " and " + other + ": two files for one partition; both were kept");
             }

@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import org.apache.hadoop.mapreduce.lib.input.LineRecordReader;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.api.java.function.FilterFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Column;
+import org.apache.spark.sql.DataFrameWriter;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
@@ -25,6 +27,7 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.features.LineMemory;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
@@ -42,12 +45,14 @@ final class CorpusRun {
     private Broadcast<SharedModel> model;
     private final SliceReader reader;
     private final CorpusOutput output;
+    private final @Nullable CorpusOutput rejects;
     private final String format;
     private final Folders folders;
 
     /**
      * Creates a run.
      *
+     * @param rejects the folder for dropped off-topic articles, or null to leave them in the output
      * @param format {@code parquet} or {@code json}
      * @param folders the folders of the files
      */
@@ -56,6 +61,7 @@ final class CorpusRun {
             ReadOptions options,
             Broadcast<SharedModel> model,
             CorpusOutput output,
+            @Nullable CorpusOutput rejects,
             String format,
             Folders folders) {
         this.spark = spark;
@@ -63,6 +69,7 @@ final class CorpusRun {
         this.options = options;
         this.model = model;
         this.output = output;
+        this.rejects = rejects;
         this.format = format;
         this.folders = folders;
         this.reader = new SliceReader(spark.sparkContext(), options, folders.above());
@@ -83,6 +90,10 @@ final class CorpusRun {
                 files, size, file -> cuts.getOrDefault(file.name(), List.of(Slice.whole(List.of(file.name())))));
         ParquetCorpus tables = parquet ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
         String[] plan = plan(command, slices, tables);
+        if (rejects != null && !rejects.isComplete(command)) {
+            rejects.requireSame(command, rejects.plan().isEmpty() ? command : rejects.plan());
+            rejects.plan(command);
+        }
         int many = Integer.parseInt(plan[2]);
         StructType columns = (StructType) DataType.fromJson(plan[3]);
         if (siteMemory) {
@@ -99,17 +110,41 @@ final class CorpusRun {
             all.notices.addAll(tables.notices());
         }
         Batches.run(batches, many, context::defaultParallelism).forEach(all::add);
-        verify(all.records);
+        all.skipped = rejects == null ? 0 : written(rejects, "value", source()).count();
+        verify(all.records - all.skipped);
+        all.rescuedIds.addAll(rescuedIds(columns));
+        if (rejects != null) {
+            rejects.complete(command);
+        }
         output.complete(command);
         return all;
     }
 
+    /** Finds the ids from {@code --keep-ids} in the output, which includes the batches of an interrupted run. */
+    private List<String> rescuedIds(StructType columns) {
+        Rescue rescue = model.value().rescue();
+        if (!rescue.hasIds()) {
+            return List.of();
+        }
+        String id = RowClassifier.besides(withoutReplaced(columns)).fieldNames()[0];
+        Dataset<String> ids = written(output, id, format);
+        return (rejects == null ? ids : ids.union(written(rejects, id, format)))
+                .filter((FilterFunction<String>) rescue::lists)
+                .distinct()
+                .collectAsList();
+    }
+
+    /** Reads one string column of the files in a folder. */
+    private Dataset<String> written(CorpusOutput folder, String column, String source) {
+        return spark.read()
+                .schema(new StructType().add(column, DataTypes.StringType))
+                .format(source)
+                .load(folder.pattern())
+                .as(Encoders.STRING());
+    }
+
     private void verify(long expected) throws IOException {
-        long found = spark.read()
-                .schema(new StructType().add("value", DataTypes.StringType))
-                .format(source())
-                .load(output.pattern())
-                .count();
+        long found = written(output, "value", source()).count();
         if (found != expected) {
             throw new IOException(output + ": " + found + " records in the output (expected " + expected
                     + "); nothing was deleted. Check the output committer and run again into a new folder");
@@ -161,11 +196,11 @@ final class CorpusRun {
         TaskReport report = TaskReport.ofCounts(counts);
         if (counts.isEmpty()) {
             List<TaskReport> reports = tables != null
-                    ? tables.reading(() -> write(number, of -> tables.judged(slices, columns, model, of)))
+                    ? tables.reading(() -> write(number, of -> tables.classified(slices, columns, model, of)))
                     : write(number, of -> rows(slices, columns, of));
             reports.forEach(report::add);
         }
-        output.place(number, tables != null ? number + "-" : "", tables != null ? 0 : first, report.counts());
+        output.place(number, tables != null ? number + "-" : "", tables != null ? 0 : first, report.counts(), rejects);
         return report;
     }
 
@@ -173,11 +208,13 @@ final class CorpusRun {
     private List<TaskReport> write(int batch, Function<CollectionAccumulator<TaskReport>, Dataset<Row>> rows) {
         CollectionAccumulator<TaskReport> reports = reports();
         Dataset<Row> table = rows.apply(reports);
-        (format.equals("json") ? JsonLines.of(table) : table)
-                .write()
-                .mode(SaveMode.Overwrite)
-                .format(source())
-                .save(output.work(batch).toString());
+        Column values = format.equals("json") ? JsonLines.of(table) : functions.col("*");
+        DataFrameWriter<Row> writer = rejects == null
+                ? table.select(values).write()
+                : table.select(values, RowClassifier.isDroppedAsOffTopic(table).as(CorpusOutput.REJECTED))
+                        .write()
+                        .partitionBy(CorpusOutput.REJECTED);
+        writer.mode(SaveMode.Overwrite).format(source()).save(output.work(batch).toString());
         return reports.value();
     }
 
@@ -210,8 +247,12 @@ final class CorpusRun {
                     .json(spark.createDataset(members.rdd(), Encoders.STRING()))
                     .schema();
         });
+        return withoutReplaced(ExactNumbers.preserve(found, members));
+    }
+
+    private StructType withoutReplaced(StructType columns) {
         StructType others = new StructType();
-        for (var column : ExactNumbers.preserve(found, members).fields()) {
+        for (var column : columns.fields()) {
             others = RowClassifier.replaces(options, column.name()) ? others : others.add(column);
         }
         return others;

@@ -24,8 +24,8 @@ final class JsonLines {
 
     private JsonLines() {}
 
-    /** Returns one string column. The rows have the layout of {@link RowClassifier#besides}. */
-    static Dataset<Row> of(Dataset<Row> rows) {
+    /** Returns the column of JSON lines. The rows have the layout of {@link RowClassifier#besides}. */
+    static Column of(Dataset<Row> rows) {
         List<String> names = List.of(rows.columns());
         int results = names.size() - RowClassifier.COLUMNS.length();
         Column parts = functions.array(
@@ -36,7 +36,7 @@ final class JsonLines {
                 .filter(object -> !object.equals("{}"))
                 .map(object -> object.substring(1, object.length() - 1))
                 .collect(Collectors.joining(",", "{", "}"));
-        return rows.select(functions.udf(merge, DataTypes.StringType).apply(parts));
+        return functions.udf(merge, DataTypes.StringType).apply(parts);
     }
 
     private static Column object(List<String> names, Map<String, String> options) {

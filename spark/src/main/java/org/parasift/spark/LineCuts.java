@@ -28,7 +28,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     /** Files are never split before a longer line. */
     private static final int LONGEST = 1 << 22;
 
-    private static final int MOST_TASKS = 10_000;
+    private static final int MAX_TASKS = 10_000;
     private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|xz|br)$");
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -80,7 +80,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     private List<Found> run(List<Stretch> stretches, JavaSparkContext context) {
         return stretches.isEmpty()
                 ? List.of()
-                : context.parallelize(stretches, Math.min(stretches.size(), MOST_TASKS))
+                : context.parallelize(stretches, Math.min(stretches.size(), MAX_TASKS))
                         .map(this)
                         .collect();
     }

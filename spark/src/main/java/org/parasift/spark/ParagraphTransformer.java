@@ -128,7 +128,8 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
                 : MarkupChoice.TEXT_ONLY;
         Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), pages, texts.sparkSession());
         return texts.withColumn(
-                getOrDefault(outputCol), SqlFunctions.judging(shared).apply(functions.col(getOrDefault(inputCol))));
+                getOrDefault(outputCol),
+                SqlFunctions.resultsFunction(shared).apply(functions.col(getOrDefault(inputCol))));
     }
 
     private Model readModel(SparkSession spark) {

@@ -33,7 +33,7 @@ import org.parasift.train.io.Notices;
 /** Reads Parquet files as one table, even if their columns differ or some are damaged. Thread-safe. */
 final class ParquetCorpus {
     /** Footers are read so quickly that more tasks would not help. */
-    private static final int MOST_TASKS = 64;
+    private static final int MAX_TASKS = 64;
 
     /** Bounds the footers that the driver holds at once. */
     private static final int FOOTERS_PER_JOB = 20_000;
@@ -65,7 +65,7 @@ final class ParquetCorpus {
             if (i % FOOTERS_PER_JOB == 0) {
                 List<String> some = List.copyOf(files.subList(i, Math.min(files.size(), i + FOOTERS_PER_JOB)));
                 footers = JavaSparkContext.fromSparkContext(spark.sparkContext())
-                        .parallelize(some, Math.min(some.size(), MOST_TASKS))
+                        .parallelize(some, Math.min(some.size(), MAX_TASKS))
                         .map(reader::footer)
                         .collect();
             }
@@ -156,15 +156,15 @@ final class ParquetCorpus {
      *
      * @param all the columns of the whole corpus
      */
-    Dataset<Row> judged(
+    Dataset<Row> classified(
             List<Slice> slices,
             StructType all,
             Broadcast<SharedModel> model,
             CollectionAccumulator<TaskReport> reports) {
-        List<Dataset<Row>> judged = new ArrayList<>();
+        List<Dataset<Row>> classified = new ArrayList<>();
         tables(slices, all).forEach((types, rows) -> {
-            ParquetRows judge = judge(all, types, model, reports);
-            judged.add(rows.mapPartitions(judge, Encoders.row(judge.result())));
+            ParquetRows classify = rowMapper(all, types, model, reports);
+            classified.add(rows.mapPartitions(classify, Encoders.row(classify.result())));
         });
         List<Document> failed = new ArrayList<>();
         files(slices)
@@ -172,9 +172,9 @@ final class ParquetCorpus {
                 .forEach(file -> failed.add(
                         new Document.Failed(ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, ""))));
         if (!failed.isEmpty()) {
-            judged.add(failed(failed, judge(all, all, model, reports).result(), model, reports));
+            classified.add(failed(failed, rowMapper(all, all, model, reports).result(), model, reports));
         }
-        return union(judged);
+        return union(classified);
     }
 
     /** The lines of the articles of some files, with the columns of {@link SiteLines}. */
@@ -185,13 +185,13 @@ final class ParquetCorpus {
             CollectionAccumulator<TaskReport> reports) {
         List<Dataset<Row>> lines = new ArrayList<>();
         tables(slices, all).forEach((types, rows) -> {
-            MapPartitionsFunction<Row, Row> read = judge(all, types, model, reports)::lines;
+            MapPartitionsFunction<Row, Row> read = rowMapper(all, types, model, reports)::lines;
             lines.add(rows.mapPartitions(read, Encoders.row(SiteLines.COLUMNS)));
         });
         return union(lines);
     }
 
-    private ParquetRows judge(
+    private ParquetRows rowMapper(
             StructType all, StructType types, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         try {
             return new ParquetRows(all, types, options, model, reports);
@@ -212,7 +212,7 @@ final class ParquetCorpus {
             CollectionAccumulator<TaskReport> reports) {
         int others = result.length() - 2 - RowClassifier.COLUMNS.length();
         List<Row> rows = new ArrayList<>();
-        new JudgedRows<Document>(files.iterator(), model, reports) {
+        new ClassifiedRows<Document>(files.iterator(), model, reports) {
             @Override
             Document document(Document record) {
                 return record;

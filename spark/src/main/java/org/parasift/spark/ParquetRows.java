@@ -89,7 +89,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
     @Override
     public Iterator<Row> call(Iterator<Row> rows) {
         ReadOptions how = options;
-        return new JudgedRows<Row>(rows, model, reports) {
+        return new ClassifiedRows<Row>(rows, model, reports) {
             private final WrittenText texts = new WrittenText(recordOptions(), report.notices);
 
             @Override

@@ -48,7 +48,7 @@ final class RecordRows implements FlatMapFunction<Slice, Row> {
     @Override
     public Iterator<Row> call(Slice slice) {
         Documents documents = reader.records(slice);
-        return new JudgedRows<Document>(documents, model, reports) {
+        return new ClassifiedRows<Document>(documents, model, reports) {
             @Override
             Document document(Document record) {
                 return record;

@@ -7,10 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.spark.sql.Column;
+import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructField;
@@ -20,7 +24,6 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
-import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
@@ -47,7 +50,7 @@ final class RowClassifier {
             }),
             false);
 
-    /** The columns that {@link #judge} and {@link #failed} fill. */
+    /** The columns that {@link #classify} and {@link #failed} fill. */
     static final StructType COLUMNS = new StructType()
             .add("paragraphs", PARAGRAPHS)
             .add("cleaned", DataTypes.StringType)
@@ -67,8 +70,8 @@ final class RowClassifier {
 
     private final ArticleCleaner cleaner;
 
-    RowClassifier(ParagraphClassifier classifier) {
-        this.cleaner = ArticleCleaner.of(classifier);
+    RowClassifier(ArticleCleaner cleaner) {
+        this.cleaner = cleaner;
     }
 
     private static StructField column(String name, DataType type) {
@@ -98,12 +101,22 @@ final class RowClassifier {
                 || (column.equals("text") && how.text().equals(column));
     }
 
+    /** Returns the test of {@link CleanedArticle#isDroppedAsOffTopic} for rows with the layout of {@link #besides}. */
+    static Column isDroppedAsOffTopic(Dataset<Row> rows) {
+        String[] names = rows.columns();
+        Function<String, Column> result =
+                name -> functions.col(names[names.length - COLUMNS.length() + COLUMNS.fieldIndex(name)]);
+        return result.apply("topic")
+                .eqNullSafe(Topic.Status.OFF_TOPIC.field())
+                .and(result.apply("removed").eqNullSafe(functions.size(result.apply("paragraphs"))));
+    }
+
     private static String free(String name, Set<String> taken) {
         return taken.contains(name) ? PREFIX + name : name;
     }
 
     /** Returns the values of {@link #COLUMNS} for a record; the site and title may come from outside its origin. */
-    Object[] judge(Document.Text document, Supplier<String> site, Supplier<String> title) {
+    Object[] classify(Document.Text document, Supplier<String> site, Supplier<String> title) {
         Optional<WebPage> page = document.origin().page();
         ArticleCleaner own = cleaner.forSite(site).withTitle(title);
         return values(
@@ -115,7 +128,7 @@ final class RowClassifier {
     private static Object[] values(CleanedArticle result, Optional<WebPage> page) {
         Map<String, String> declared =
                 page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
-        OptionalDouble geopolitics = result.topic().orElse(Topic.NOT_CHECKED).probability();
+        OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
             rows(result.verdicts()),
             result.text(),
@@ -124,7 +137,7 @@ final class RowClassifier {
             "ok",
             null,
             result.topic().map(topic -> topic.status().field()).orElse(null),
-            geopolitics.isPresent() ? Double.valueOf(Decimals.probability(geopolitics.getAsDouble())) : null,
+            probability.isPresent() ? Double.valueOf(Decimals.probability(probability.getAsDouble())) : null,
             declared.get("title"),
             declared.get("author"),
             declared.get("published"),
@@ -134,7 +147,7 @@ final class RowClassifier {
     }
 
     /** Returns the values of {@link #COLUMNS} for the value of a column. */
-    Object[] judge(@Nullable String text) {
+    Object[] classify(@Nullable String text) {
         if (text == null) {
             return failed("no text");
         }

@@ -11,9 +11,11 @@ import org.apache.hadoop.fs.Path;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.io.internal.markup.MarkupChoice;
 
 /** The models of a job, broadcast as the bytes of their files and parsed once per executor. Thread-safe. */
@@ -22,9 +24,11 @@ final class SharedModel implements Serializable {
 
     private final byte[] bytes;
     private final MarkupChoice pages;
+    private final Rescue rescue;
     private transient @Nullable ParagraphClassifier classifier;
 
-    private SharedModel(byte[] bytes, Model model, MarkupChoice pages) {
+    private SharedModel(byte[] bytes, Model model, MarkupChoice pages, Rescue rescue) {
+        this.rescue = rescue;
         this.pages = pages;
         this.bytes = bytes;
         this.classifier = pages.applyTo(ParagraphClassifier.of(model));
@@ -48,21 +52,34 @@ final class SharedModel implements Serializable {
         return of(model, MarkupChoice.TEXT_ONLY, spark);
     }
 
-    /** Broadcasts another text model with the same settings for web pages. */
+    /** Broadcasts another text model with the same settings. */
     Broadcast<SharedModel> with(Model other, SparkSession spark) {
-        return of(other, pages, spark);
+        return of(other, pages, rescue, spark);
     }
 
     /** Broadcasts a model and the settings for web pages. */
     static Broadcast<SharedModel> of(Model model, MarkupChoice pages, SparkSession spark) {
+        return of(model, pages, Rescue.NONE, spark);
+    }
+
+    /** Broadcasts a model, the settings for web pages and the exemptions from the topic filter. */
+    static Broadcast<SharedModel> of(Model model, MarkupChoice pages, Rescue rescue, SparkSession spark) {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             ModelFile.write(model, bytes);
             return org.apache.spark.api.java.JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(bytes.toByteArray(), model, pages));
+                    .broadcast(new SharedModel(bytes.toByteArray(), model, pages, rescue));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    Rescue rescue() {
+        return rescue;
+    }
+
+    ArticleCleaner cleaner() {
+        return rescue.applyTo(ArticleCleaner.of(classifier()));
     }
 
     /** Returns the classifier that all tasks in this JVM share. */

@@ -26,7 +26,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     private static final long SMALLEST = 1 << 20;
 
     /** Opening a file takes time however small it is. */
-    private static final int MOST_FILES = 1000;
+    private static final int MAX_FILES = 1000;
 
     /** Returns the slice size for a corpus. It does not depend on the cluster, so neither does the output. */
     static long size(List<CorpusFile> files) {
@@ -45,7 +45,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
         List<String> together = new ArrayList<>();
         long held = 0;
         for (CorpusFile file : files) {
-            if (!together.isEmpty() && (held + file.length() > size || together.size() == MOST_FILES)) {
+            if (!together.isEmpty() && (held + file.length() > size || together.size() == MAX_FILES)) {
                 slices.add(whole(together));
                 together.clear();
                 held = 0;

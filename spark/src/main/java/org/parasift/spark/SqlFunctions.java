@@ -38,22 +38,22 @@ public final class SqlFunctions {
 
     private static void register(SparkSession spark, Broadcast<SharedModel> shared) {
         UDF1<String, Row[]> classify =
-                text -> text == null ? null : judge(shared).paragraphs(checked(text));
-        UDF1<String, String> clean = text -> text == null ? null : judge(shared).cleaned(checked(text));
-        spark.udf().register("parasift_judge", judging(shared));
+                text -> text == null ? null : rows(shared).paragraphs(checked(text));
+        UDF1<String, String> clean = text -> text == null ? null : rows(shared).cleaned(checked(text));
+        spark.udf().register("parasift_judge", resultsFunction(shared));
         spark.udf().register("parasift_classify", classify, RowClassifier.PARAGRAPHS);
         spark.udf().register("parasift_clean", clean, DataTypes.StringType);
     }
 
     /** Returns a function from a text to the columns of {@link RowClassifier}. */
-    static UserDefinedFunction judging(Broadcast<SharedModel> shared) {
-        UDF1<String, Row> judge = text -> RowFactory.create(judge(shared).judge(text));
+    static UserDefinedFunction resultsFunction(Broadcast<SharedModel> shared) {
+        UDF1<String, Row> results = text -> RowFactory.create(rows(shared).classify(text));
         // Otherwise Spark may classify once for each selected field.
-        return functions.udf(judge, RowClassifier.COLUMNS).asNondeterministic();
+        return functions.udf(results, RowClassifier.COLUMNS).asNondeterministic();
     }
 
-    private static RowClassifier judge(Broadcast<SharedModel> shared) {
-        return new RowClassifier(shared.value().classifier());
+    private static RowClassifier rows(Broadcast<SharedModel> shared) {
+        return new RowClassifier(shared.value().cleaner());
     }
 
     private static String checked(String text) {

@@ -16,6 +16,11 @@ final class TaskReport implements Serializable {
     final ArrayList<String> reasons = new ArrayList<>();
 
     final Notices notices = new Notices();
+
+    /** The ids from {@code --keep-ids} that are in the output. Only the driver sets this and {@link #skipped}. */
+    final ArrayList<String> rescuedIds = new ArrayList<>();
+
+    long skipped;
     long records;
     long replaced;
 

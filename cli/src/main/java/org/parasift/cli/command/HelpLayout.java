@@ -20,7 +20,9 @@ public final class HelpLayout {
     private static final List<String> FIRST = List.of("--output", "--out-dir", "--to", "--model");
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Topic options", "--any-subject --subject-threshold"),
+            new Group(
+                    "Topic options",
+                    "--any-topic --topic-threshold --keep-ids --keep-articles-with --skip-off-topic --rejects"),
             new Group("Web page options", "--body-only --text-only --markup-model"),
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(

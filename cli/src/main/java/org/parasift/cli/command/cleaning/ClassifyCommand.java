@@ -13,6 +13,8 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.OutputOptions;
+import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
@@ -57,6 +59,9 @@ public final class ClassifyCommand extends BaseCommand {
     private final PhraseOptions phrases = new PhraseOptions();
 
     @Mixin
+    private final RescueOptions rescueOptions = new RescueOptions();
+
+    @Mixin
     private final OutputOptions output = new OutputOptions();
 
     @Option(
@@ -65,6 +70,7 @@ public final class ClassifyCommand extends BaseCommand {
     private boolean csvSafe;
 
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+    private Rescue rescue = Rescue.NONE;
 
     private PhraseOptions.Phrases rules = new PhraseOptions.Phrases(List.of(), List.of());
 
@@ -77,9 +83,10 @@ public final class ClassifyCommand extends BaseCommand {
         Model read = model.read(console);
         input.readFor(read);
         rules = phrases.rules();
+        rescue = rescueOptions.read();
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         Supplier<String> command = () -> "classify " + to + (csvSafe ? " safe " : " ") + input.text() + " "
-                + ModelOption.fingerprint(read) + pages.text() + rules.text();
+                + ModelOption.fingerprint(read) + pages.text() + rules.text() + rescue.text();
         return output.run(console, List.of(), command, files -> write(classifier, files));
     }
 
@@ -90,11 +97,11 @@ public final class ClassifyCommand extends BaseCommand {
         if (files == null || files.records() == 0) {
             out.write(records.header());
         }
-        if (to == PredictionFormat.LABELS && input.isLines() && rules.isEmpty()) {
+        if (to == PredictionFormat.LABELS && input.isLines() && rules.isEmpty() && rescue.isEmpty()) {
             return new LineRun(console, input, classifier).run(out, files);
         }
-        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(classifier));
-        DocumentRun run = new DocumentRun(console, input, files, files == null);
+        ArticleCleaner cleaner = rescue.applyTo(rules.applyTo(ArticleCleaner.of(classifier)));
+        DocumentRun run = new DocumentRun(console, input, files, files == null).watching(rescue);
         JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
         int code = run.run(
                 document -> record(cleaner, records, document), (document, record) -> out.write(array.next(record)));

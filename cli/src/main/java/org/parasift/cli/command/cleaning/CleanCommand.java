@@ -23,6 +23,8 @@ import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.OutputOptions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
@@ -85,6 +87,9 @@ public final class CleanCommand extends BaseCommand {
     private final PhraseOptions phrases = new PhraseOptions();
 
     @Mixin
+    private final RescueOptions rescueOptions = new RescueOptions();
+
+    @Mixin
     private final OutputOptions output = new OutputOptions();
 
     @Option(
@@ -144,6 +149,7 @@ public final class CleanCommand extends BaseCommand {
 
     private final CleaningReport summary = new CleaningReport();
     private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+    private Rescue rescue = Rescue.NONE;
     private @Nullable Rejects rejects;
     private boolean replacedInput;
 
@@ -198,16 +204,18 @@ public final class CleanCommand extends BaseCommand {
         Model read = model.read(console);
         input.readFor(read);
         PhraseOptions.Phrases rules = phrases.rules();
+        rescue = rescueOptions.read();
         if (!read.labels().contains(read.policy().dropLabel()) && rules.drop().isEmpty()) {
             throw new NoModelException(
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
                             + "); use classify to write the labels, or --drop to remove phrases");
         }
-        ArticleCleaner cleaner = rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read))))
+        ArticleCleaner cleaner = rescue.applyTo(
+                        rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read)))))
                 .keepAtLeast(least == null ? 0 : least);
         Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
-                + pages.text() + rules.text() + (least == null ? "" : " keep " + least)
+                + pages.text() + rules.text() + rescue.text() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + (rejects == null ? "" : " rejects " + rejectsName);
         int code = write(cleaner, how);
@@ -263,7 +271,7 @@ public final class CleanCommand extends BaseCommand {
         JsonArray array = new JsonArray(to == OutputFormat.JSON, own != null && own.isContinued(0));
         CleanedRecords records = newRecords();
         scanColumns(records);
-        DocumentRun run = new DocumentRun(console, input, files, own == null);
+        DocumentRun run = new DocumentRun(console, input, files, own == null).watching(rescue);
         int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
@@ -333,7 +341,7 @@ public final class CleanCommand extends BaseCommand {
         scanColumns(null);
         CleanedRecords selection = newRecords();
         long[] stale = new long[1];
-        DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed));
+        DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed)).watching(rescue);
         int code = run.run(
                 document -> leave && into.has(into.name(document))
                         ? new Cleaned(null, null, () -> new Entry("", ""))

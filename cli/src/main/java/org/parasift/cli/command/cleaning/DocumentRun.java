@@ -2,11 +2,14 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
@@ -16,6 +19,7 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.TableRow;
 
 /**
  * Reads and processes documents, and writes the results in input order, so the output is the same for any number of threads. Also
@@ -40,6 +44,8 @@ final class DocumentRun {
     private final @Nullable OutputFiles files;
     private final ProgressBar progress;
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
+    private final Set<String> rescued = new HashSet<>();
+    private Rescue rescue = Rescue.NONE;
     private long before;
     private long records;
     private long failed;
@@ -52,25 +58,42 @@ final class DocumentRun {
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
     }
 
+    /** Makes the run warn about listed ids that no record has. */
+    DocumentRun watching(Rescue listed) {
+        rescue = listed;
+        return this;
+    }
+
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
     <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
                 Documents documents = input.open(console);
-                OrderedTasks<Done<R>> tasks = new OrderedTasks<>(
-                        input.threads() == 1 ? 0 : input.threads(),
-                        4 * input.threads(),
-                        done -> write(done, sink, documents))) {
-            documents.onIdle(() -> tasks.flush(() -> flush(console, files)));
+                OrderedTasks<Done<R>> tasks =
+                        new OrderedTasks<>(input.threads(), done -> write(done, sink, documents))) {
+            documents.onIdle(() -> tasks.flush(documents::isInputReady, () -> flush(console, files)));
             skip(documents, sink);
             while (documents.hasNext()) {
                 Document document = documents.next();
-                tasks.submit(() -> done(document, work));
+                tasks.submit(size(document), () -> done(document, work));
             }
             tasks.finish();
             sink.end(documents);
             console.tell(documents.notices(), documents.replaced());
+            rescue.tellUnmatched(console, rescued);
         }
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
+    }
+
+    /** Estimates the memory and work that a record needs, in chars. */
+    private static long size(Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return ((Document.Failed) document).source().length();
+        }
+        long size = text.origin().json().map(json -> json.line().length()).orElse(0);
+        for (TableRow row : text.origin().rows()) {
+            size += row.size();
+        }
+        return Math.max(size, text.article().text().length());
     }
 
     static void flush(Console console, @Nullable OutputFiles files) throws IOException {
@@ -160,6 +183,9 @@ final class DocumentRun {
     private void count(Document document) {
         records++;
         console.counts().add(1);
+        if (rescue.lists(document.id())) {
+            rescued.add(document.id());
+        }
         if (document instanceof Document.Text text && text.origin().format() == Format.TEXT) {
             layouts.merge(Layout.of(text.article()), 1L, Long::sum);
         }

@@ -70,16 +70,16 @@ final class LineRun {
         console.counts().failedBefore(failed);
         try (ProgressBar progress = new ProgressBar(console, files == null);
                 LineBatches batches = input.openLines(console);
-                OrderedTasks<Labelled> tasks =
-                        new OrderedTasks<>(input.threads(), 2 * input.threads(), done -> write(done, out, files))) {
-            batches.onIdle(() -> tasks.flush(() -> DocumentRun.flush(console, files)));
+                OrderedTasks<Labelled> tasks = new OrderedTasks<>(input.threads(), done -> write(done, out, files))) {
+            batches.onIdle(() -> tasks.flush(batches::isInputReady, () -> DocumentRun.flush(console, files)));
             long left = skip;
             for (LineBatches.Batch batch = batches.next(); batch != null; batch = batches.next()) {
                 // Batch boundaries depend on how the input arrives, so a resumed run skips by line.
                 LineBatches.Batch next = batch;
                 long written = left;
                 left = left == 0 ? 0 : Math.max(0, left - size(batch));
-                tasks.submit(() -> label(next, written));
+                // Short lines need far less time and memory than an article of the same total length.
+                tasks.submit(batch.bytes().length / 4, () -> label(next, written));
                 if (progress.isDue()) {
                     progress.show(batches.share(), () -> console.counts() + ", " + progress.rate(records - skip));
                 }

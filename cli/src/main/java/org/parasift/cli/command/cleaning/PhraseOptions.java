@@ -1,23 +1,21 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.io.TextDecoder;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Options that name phrases by which paragraphs are kept or dropped. */
+/** Options that keep or drop paragraphs by phrase. */
 final class PhraseOptions {
     @Option(
             names = "--keep",
@@ -75,10 +73,7 @@ final class PhraseOptions {
     private static List<String> lines(List<Path> files) throws IOException {
         List<String> phrases = new ArrayList<>();
         for (Path file : files) {
-            List<String> lines = new TextDecoder(true, false)
-                    .decodeFile(Files.readAllBytes(file), Optional.empty())
-                    .lines()
-                    .toList();
+            List<String> lines = RescueOptions.lines(file);
             for (int i = 0; i < lines.size(); i++) {
                 if (!lines.get(i).isBlank()) {
                     if (isEmpty(lines.get(i))) {

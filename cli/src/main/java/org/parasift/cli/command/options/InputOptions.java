@@ -15,6 +15,7 @@ import picocli.CommandLine.Parameters;
 /** Options of commands that read articles from local files or standard input. */
 public final class InputOptions extends ArticleOptions {
     private static final long serialVersionUID = 1;
+    private static final long HEAP_PER_THREAD = 64 << 20;
 
     @Parameters(
             arity = "1..*",
@@ -25,8 +26,10 @@ public final class InputOptions extends ArticleOptions {
     @Option(
             names = "--threads",
             paramLabel = "N",
-            description = "Number of threads; does not affect the output (default: 1).")
-    private int threads = 1;
+            description =
+                    "Number of threads; does not affect the output (default: one per core, at most one per 64 MB of heap).")
+    private int threads = (int) Math.min(
+            Runtime.getRuntime().availableProcessors(), Runtime.getRuntime().maxMemory() / HEAP_PER_THREAD);
 
     @Option(
             names = "--largest-ratio",

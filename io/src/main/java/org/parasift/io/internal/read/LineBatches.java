@@ -88,6 +88,11 @@ public final class LineBatches implements Closeable {
         share.onIdle(action);
     }
 
+    /** Returns whether the open input can be read without blocking. */
+    public boolean isInputReady() {
+        return share.isReady();
+    }
+
     /** Returns the fraction of all input read, or a negative number if its size is unknown. */
     public double share() {
         return share.share();

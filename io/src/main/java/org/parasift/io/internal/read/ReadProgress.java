@@ -50,6 +50,15 @@ public final class ReadProgress {
         watched = true;
     }
 
+    /** Returns whether the current input has bytes that can be read without blocking. */
+    public boolean isReady() {
+        try {
+            return now.available() > 0;
+        } catch (IOException e) {
+            return false; // the next read reports it
+        }
+    }
+
     /** Returns the fraction read, or a negative number if a file's size is unknown. */
     public double share() {
         if (all == 0) {

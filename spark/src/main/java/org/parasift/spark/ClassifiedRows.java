@@ -8,16 +8,16 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.parasift.io.document.Document;
 
 /** Produces one output row per record of a task, and submits the task's report after the last one. */
-abstract class JudgedRows<T> implements Iterator<Row> {
+abstract class ClassifiedRows<T> implements Iterator<Row> {
     final TaskReport report = new TaskReport();
     private final Iterator<T> records;
-    private final RowClassifier judge;
+    private final RowClassifier classifier;
     private final CollectionAccumulator<TaskReport> reports;
-    private boolean told;
+    private boolean reported;
 
-    JudgedRows(Iterator<T> records, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
+    ClassifiedRows(Iterator<T> records, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         this.records = records;
-        this.judge = new RowClassifier(model.value().classifier());
+        this.classifier = new RowClassifier(model.value().cleaner());
         this.reports = reports;
     }
 
@@ -43,8 +43,8 @@ abstract class JudgedRows<T> implements Iterator<Row> {
     @Override
     public final boolean hasNext() {
         boolean more = records.hasNext();
-        if (!more && !told) {
-            told = true;
+        if (!more && !reported) {
+            reported = true;
             end();
             reports.add(report);
         }
@@ -58,18 +58,18 @@ abstract class JudgedRows<T> implements Iterator<Row> {
         Document document = document(record);
         Object[] others = others(record, document);
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
-        Object[] verdicts;
+        Object[] results;
         String wrong = wrong(document);
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            verdicts = judge.judge(text, () -> site(record, text), () -> title(record, text));
+            results = classifier.classify(text, () -> site(record, text), () -> title(record, text));
         } else {
             report.fail(wrong);
-            verdicts = RowClassifier.failed(wrong);
+            results = RowClassifier.failed(wrong);
         }
         values[0] = document.id();
         System.arraycopy(others, 0, values, 2, others.length);
-        System.arraycopy(verdicts, 0, values, 2 + others.length, verdicts.length);
+        System.arraycopy(results, 0, values, 2 + others.length, results.length);
         return RowFactory.create(values);
     }
 
