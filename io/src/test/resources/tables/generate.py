@@ -1,7 +1,9 @@
-"""Regenerates the files in this folder. Requires pyarrow and openpyxl."""
+"""Regenerates the files in this folder. Requires duckdb, numpy, pyarrow and openpyxl."""
 import datetime
 import decimal
 
+import duckdb
+import numpy as np
 import openpyxl
 import pyarrow as pa
 import pyarrow.parquet as pq
@@ -19,6 +21,14 @@ codecs = {"id": "none", "text": "snappy", "time": "gzip", "day": "zstd", "tags.l
 pq.write_table(table, "v1.parquet", compression=codecs, store_schema=False, row_group_size=1)
 pq.write_table(table, "v2.parquet", compression="zstd", store_schema=False, data_page_version="2.0", use_dictionary=False)
 pq.write_table(pa.table({"text": ["a" * 20_000_000]}), "large.parquet", compression="zstd", write_statistics=False)
+
+blocks = [{"type": "p", "text": "Talks"}, {"type": "image", "url": "u"}, {"type": "p", "text": "Advert"}]
+block = pa.struct([("type", pa.string()), ("text", pa.string()), ("url", pa.string())])
+pq.write_table(pa.table({
+    "body": pa.array([blocks, None, []], pa.list_(block)),
+    "half": np.array([0.625, -2 ** -24, np.inf], "float16"),
+}), "blocks.parquet", store_schema=False)
+duckdb.sql("copy (select 'Talks' as text, interval '14 months 2 days 3.5 seconds' as age) to 'interval.parquet'")
 
 book = openpyxl.Workbook()
 for row in ["Export"], [], ["id", "text", "day"], ["007", "Talks in Malmö.\nAdvert", datetime.date(2031, 3, 1)], [8]:

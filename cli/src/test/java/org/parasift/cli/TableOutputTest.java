@@ -57,6 +57,13 @@ class TableOutputTest {
     }
 
     @Test
+    void aNullInPlaceOfTheFirstNestedTextKeepsLaterColumns() throws IOException {
+        Path in = json("{'body': null}\n{'body': {'text': 'Talks', 'n': 1}}");
+        assertThat(roundTrip(in, "out.csv"))
+                .isEqualTo(lines("text,body/,/Talks,\"{\"\"text\"\": null, \"\"n\"\": 1}\"/"));
+    }
+
+    @Test
     void jsonFieldsBecomeColumns() throws IOException {
         Path in = json("{'a': [{'n': 1.50, 'text': 'Talks', 'tags': [1]}], 'b': [{'text': 'Advert', 'n': null}]}/");
         assertThat(roundTrip(in, "out.csv")).isEqualTo(lines("n,text,tags/1.50,Talks,[1]/,,/"));

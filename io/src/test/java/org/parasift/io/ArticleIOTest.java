@@ -41,6 +41,14 @@ class ArticleIOTest {
     }
 
     @Test
+    void parquetBlocksHalfFloatsAndIntervalsAreDecoded() throws IOException {
+        assertThat(clean(Files.readAllBytes(TABLES.resolve("blocks.parquet")), OutputFormat.CSV))
+                .isEqualTo("body,half\n\"Talks\n\",0.625\n,-5.960464477539063E-8\n,Infinity\n");
+        assertThat(clean(Files.readAllBytes(TABLES.resolve("interval.parquet")), OutputFormat.CSV))
+                .isEqualTo("text,age\nTalks,P14M2DT3.5S\n");
+    }
+
+    @Test
     void everySheetWithTextIsRead() throws IOException {
         assertThat(clean(Files.readAllBytes(TABLES.resolve("sheets.xlsx")), OutputFormat.CSV))
                 .isEqualTo("id,text,day\n007,\"Talks in Malmö.\n\",2031-03-01\n8,,\n9.5,More talks.,\n");

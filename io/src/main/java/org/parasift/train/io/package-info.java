@@ -2,6 +2,9 @@
  * CSV and JSON readers with compression and charset detection. Start with {@link org.parasift.train.io.DataReader} and its
  * subclasses {@link org.parasift.train.io.TableReader} and {@link org.parasift.train.io.JsonReader}.
  *
+ * <p>Delimited text, sheets and Parquet share {@code HeaderSearch} and {@code TableColumns}. Parquet rows with a nested
+ * text go through the JSON reader.
+ *
  * <p>{@link org.parasift.train.io.Field} lists the recognized column names. {@link org.parasift.train.io.Decompression},
  * {@link org.parasift.train.io.EncodedInput} and {@link org.parasift.train.io.TextDecoder} turn bytes into text. Output goes
  * through {@link org.parasift.train.io.AtomicFile} and {@link org.parasift.train.io.JsonWriter}.

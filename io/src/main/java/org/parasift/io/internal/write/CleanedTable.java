@@ -112,7 +112,13 @@ final class CleanedTable {
             return "";
         }
         List<String> names = new ArrayList<>(first.names());
-        first.keys().forEach(expected::remove);
+        List<String> own = new ArrayList<>(first.keys());
+        // The first text may be a null where later records have an object around their text.
+        if (expected.contains(own.get(first.text())) && !own.contains("text")) {
+            names.set(first.text(), "text");
+            own.set(first.text(), "text");
+        }
+        own.forEach(expected::remove);
         names.addAll(expected);
         header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
         keys = header.keys();
