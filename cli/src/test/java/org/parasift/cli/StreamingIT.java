@@ -4,11 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,22 +40,5 @@ class StreamingIT {
             }
         }
         assertThat(process.waitFor()).isZero();
-    }
-
-    @Test
-    void theDocumentedPythonClientWorks() throws Exception {
-        Assumptions.assumeTrue(
-                new ProcessBuilder("sh", "-c", "python3 -V").start().waitFor() == 0, "python3 is not installed");
-        String client = Files.readString(Run.PROJECT.resolve("docs/reference/command-line.md"))
-                .split("```(python)?", -1)[1];
-        Process python = new ProcessBuilder("python3", "-X", "utf8", "-c", client)
-                .directory(Run.PROJECT.toFile())
-                .redirectErrorStream(true)
-                .start();
-        assertThat(python.getInputStream())
-                .asString(StandardCharsets.UTF_8)
-                .containsOnlyOnce("USA orders personnel to leave Iraq")
-                .doesNotContain("Walmart");
-        assertThat(python.waitFor()).isZero();
     }
 }

@@ -34,11 +34,13 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.train.report.CleaningReport;
 import org.parasift.train.report.ReportedArticle;
 import picocli.CommandLine.Command;
@@ -67,6 +69,8 @@ import picocli.CommandLine.Option;
 public final class CleanCommand extends BaseCommand {
     private static final Set<Format> FIXED_COLUMNS =
             Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
+    private static final PredictionRecords PREDICTIONS =
+            new PredictionRecords(PredictionFormat.JSONL, false, false, false);
 
     @Mixin
     private final InputOptions input = new InputOptions();
@@ -144,6 +148,13 @@ public final class CleanCommand extends BaseCommand {
     @Mixin
     private final ReportOption report = new ReportOption();
 
+    /** Lets the Python package clean and classify in one process: a record with this field true gets predictions. */
+    @Option(names = "--classify-field", hidden = true)
+    private @Nullable String classifyField;
+
+    /** Explains why the model can only classify, or is empty. */
+    private String cannotClean = "";
+
     private record Cleaned(
             @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {}
 
@@ -206,10 +217,13 @@ public final class CleanCommand extends BaseCommand {
         PhraseOptions.Phrases rules = phrases.rules();
         rescue = rescueOptions.read();
         if (!read.labels().contains(read.policy().dropLabel()) && rules.drop().isEmpty()) {
-            throw new NoModelException(
+            cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
-                            + "); use classify to write the labels, or --drop to remove phrases");
+                            + "); use classify to write the labels, or --drop to remove phrases";
+            if (classifyField == null) {
+                throw new NoModelException(cannotClean);
+            }
         }
         ArticleCleaner cleaner = rescue.applyTo(
                         rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read)))))
@@ -392,6 +406,13 @@ public final class CleanCommand extends BaseCommand {
             return new Cleaned(null, null, () -> records.of((Document.Failed) document));
         }
         CleanedArticle result = text.clean(cleaner);
+        if (wantsPredictions(text)) {
+            Entry predictions = new Entry(PREDICTIONS.of(text, result), "");
+            return new Cleaned(result, null, () -> predictions);
+        }
+        if (!cannotClean.isEmpty()) {
+            return new Cleaned(null, null, () -> records.of(new Document.Failed(text.id(), cannotClean)));
+        }
         if (removed != null) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
@@ -426,6 +447,15 @@ public final class CleanCommand extends BaseCommand {
             rejects.skip(text);
         }
         addToReport(cleaner, document, null);
+    }
+
+    private boolean wantsPredictions(Document.Text text) {
+        return classifyField != null
+                && text.origin()
+                        .json()
+                        .filter(json -> json.line().contains('"' + classifyField + '"')) // avoids parsing again
+                        .filter(json -> json.tree().path(classifyField).asBoolean())
+                        .isPresent();
     }
 
     /** Adds a record to the report, classifying it again if an interrupted run wrote it. */

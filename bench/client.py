@@ -1,0 +1,42 @@
+"""Measures the Python client's latency, and its batch throughput compared with the command line.
+
+Run `python bench/client.py FILE.jsonl` with the package installed. It reads the first 3,000 articles.
+"""
+
+import itertools
+import json
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+from importlib import resources
+
+import parasift
+
+with open(sys.argv[1], "rb") as file:
+    records = [json.loads(line) for line in itertools.islice(file, 3000)]
+texts, titles = [record["text"] for record in records], [record.get("title") for record in records]
+jar = str(resources.files("parasift") / "parasift.jar")
+
+command_line, batch, calls = [], [], []
+with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
+    for text, title in zip(texts, titles, strict=True):
+        print(json.dumps({"text": text, "title": title}), file=articles, flush=True)
+    for _ in range(3):
+        start = time.perf_counter()
+        command = ["java", "-XX:+UseSerialGC", "-jar", jar, "clean", articles.name, "--to=jsonl"]
+        subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=True)
+        command_line.append(time.perf_counter() - start)
+        with parasift.Cleaner() as cleaner:
+            start = time.perf_counter()
+            list(cleaner.clean_many(texts, titles=titles))
+            batch.append(time.perf_counter() - start)
+            for text, title in zip(texts[:1000], titles, strict=False):
+                start = time.perf_counter()
+                cleaner.clean(text, title=title)
+                calls.append(1000 * (time.perf_counter() - start))
+
+ours, theirs = statistics.median(batch), statistics.median(command_line)
+print(f"batch {ours:.1f} s, command line {theirs:.1f} s, including start-up: {theirs / ours:.0%} of its throughput")
+print(f"warm call: median {statistics.median(calls):.1f} ms, mean {statistics.mean(calls):.1f} ms")

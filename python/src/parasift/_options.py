@@ -1,0 +1,57 @@
+"""Converts keyword options to command-line arguments."""
+
+import os
+from collections.abc import Iterable
+from typing import TypedDict
+
+from ._records import CLASSIFY_FIELD
+
+
+class Options(TypedDict, total=False):
+    """The options of ``parasift clean``, with underscores for hyphens. None means the default."""
+
+    model: str | os.PathLike[str] | None
+    markup_model: str | os.PathLike[str] | None
+    any_topic: bool
+    topic_threshold: float | None
+    keep: str | Iterable[str] | None
+    drop: str | Iterable[str] | None
+    keep_articles_with: str | Iterable[str] | None
+    keep_at_least: float | None
+    body_only: bool
+    text_only: bool
+    threads: int | None
+    largest_record: int | str | None
+
+
+_FILES = ("model", "markup_model")
+_SWITCHES = ("any_topic", "body_only", "text_only")
+
+
+def arguments(options: Options) -> tuple[str, ...]:
+    """Returns the arguments. The Java process validates their values."""
+    words = ["clean", "-", "--from=jsonl", "--to=jsonl", f"--classify-field={CLASSIFY_FIELD}"]
+    for name, value in sorted(options.items()):
+        if name not in Options.__annotations__:
+            known = ", ".join(Options.__annotations__)
+            raise TypeError(f"unknown option {name!r} (expected one of {known})")
+        flag = "--" + name.replace("_", "-")
+        if value is None:
+            continue
+        if name in _SWITCHES:
+            words += [flag] if value else []
+        elif name in _FILES and isinstance(value, str | os.PathLike) and value != "built-in":
+            # The process may start later, after a change of the working directory.
+            words.append(f"{flag}={os.path.abspath(os.path.expanduser(value))}")
+        elif isinstance(value, Iterable) and not isinstance(value, str):
+            words += [f"{flag}={item}" for item in value]
+        else:
+            words.append(f"{flag}={value}")
+    return tuple(words)
+
+
+def model_times(options: Options) -> tuple[float, ...]:
+    """Returns the modification times of the model files that exist."""
+    files = (options.get("model"), options.get("markup_model"))
+    paths = (os.path.expanduser(file) for file in files if file)
+    return tuple(os.path.getmtime(path) for path in paths if os.path.exists(path))

@@ -1,0 +1,70 @@
+"""A step for datatrove pipelines."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from datatrove.pipeline.filters.base_filter import BaseFilter
+from datatrove.utils.logging import logger
+
+from ._cleaner import Cleaner
+from ._options import Options
+from ._records import Cleaned
+
+if TYPE_CHECKING:
+    from datatrove.data import Document
+    from datatrove.pipeline.writers.disk_base import DiskWriter
+    from typing_extensions import Unpack
+
+
+class ParasiftFilter(BaseFilter):
+    """Removes boilerplate, and drops the documents of which nothing remains.
+
+    It reads the title and URL from the metadata and adds the results as "parasift_outcome" and
+    so on. Dropped documents go to the exclusion writer with their original text. A document
+    that cannot be processed is logged and passed on unchanged, with the outcome "error".
+    """
+
+    name = "Parasift"
+
+    def __init__(
+        self,
+        exclusion_writer: DiskWriter | None = None,
+        batch_size: int = 256,
+        *,
+        html: bool = False,
+        title_key: str = "title",
+        site_key: str = "url",
+        **options: Unpack[Options],
+    ) -> None:
+        super().__init__(exclusion_writer, batch_size)  # type: ignore[arg-type]
+        self.html = html
+        self.title_key = title_key
+        self.site_key = site_key
+        self.cleaner = Cleaner(**options)
+
+    def filter(self, doc: Document) -> bool | tuple[bool, str]:
+        return self.filter_batch([doc])[0]
+
+    def filter_batch(self, batch: list[Document]) -> list[bool | tuple[bool, str]]:
+        results = self.cleaner.clean_many(
+            [doc.text for doc in batch],
+            titles=[doc.metadata.get(self.title_key) for doc in batch],
+            sites=[doc.metadata.get(self.site_key) for doc in batch],
+            html=self.html,
+            errors="keep",
+        )
+        return [self._apply(doc, result) for doc, result in zip(batch, results, strict=True)]
+
+    def _apply(self, doc: Document, result: Cleaned) -> bool | tuple[bool, str]:
+        for name in "outcome", "topic", "topic_probability", "removed":
+            doc.metadata[f"parasift_{name}"] = getattr(result, name)
+        if result.error is not None:
+            logger.warning(f"{doc.id} was not cleaned: {result.error}")
+            self.stat_update("errors")
+            return True
+        self.stat_update("paragraphs_removed", value=result.removed)
+        if not result.text.strip():
+            return False, result.topic if result.topic == "off-topic" else result.outcome
+        doc.text = result.text
+        return True

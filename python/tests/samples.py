@@ -1,0 +1,32 @@
+"""Articles for the tests. Their events are fictional."""
+
+from pathlib import Path
+
+PROJECT = Path(__file__).parents[2]
+TALKS = """\
+Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.
+The swap was mediated by Turkey, whose foreign minister urged the two sides to agree on a ceasefire.
+NATO allies will discuss further military aid and new sanctions against Moscow at a summit next week.
+"""
+FOOTBALL = """\
+The striker scored twice in the second half as United beat City 3-1 in the league on Saturday.
+The coach praised his goalkeeper, who saved a penalty in the last minute of the match.
+The team will play the cup final at the stadium next week, and tickets for the game are sold out.
+"""
+PROMO = "Subscribe to our newsletter"
+SCRAPED = TALKS + PROMO
+BODY = (
+    '<nav><a href="/">Home</a> <a href="/world">World</a></nav><article>'
+    + "".join(f"<p>{line}</p>" for line in TALKS.splitlines())
+    + "</article><footer><a href='/terms'>Terms of use</a></footer>"
+)
+PAGE = f"<!DOCTYPE html><html><head><title>Prisoners exchanged</title></head><body>{BODY}</body></html>"
+
+
+def numbered(number):
+    """Returns a story that shows which request an answer belongs to."""
+    return TALKS.replace("200", str(1000 + number))
+
+
+def lines(text):
+    return [line for line in text.splitlines() if line]
