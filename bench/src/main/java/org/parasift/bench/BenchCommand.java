@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** Runs JMH benchmarks and makes a report of them. */
+/** Runs JMH benchmarks and writes their report. */
 @Command(
         name = "parasift bench",
         description = "Benchmarks Parasift against other libraries and writes JSON, Markdown and HTML reports. "
@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
             HtmlCommand.class,
             LabellingCommand.class,
             LearningCurveCommand.class,
+            PeersCommand.class,
             QualityCommand.class,
             RenderCommand.class,
             SparkCommand.class,

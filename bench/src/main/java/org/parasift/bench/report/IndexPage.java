@@ -20,8 +20,8 @@ public record IndexPage(List<StoredReport> reports) {
     private static final int BARS = 11;
 
     /** Reports are sorted by the first word of their name. The empty string stands for any that is not listed. */
-    private static final List<String> ORDER =
-            List.of("quality", "builtin", "tokenizers", "", "labelling", "accuracy", "score", "spark", "endtoend");
+    private static final List<String> ORDER = List.of(
+            "peers", "quality", "builtin", "tokenizers", "", "labelling", "accuracy", "score", "spark", "endtoend");
 
     public IndexPage {
         reports = reports.stream()

@@ -3,6 +3,8 @@ package org.parasift.bench.report;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,6 +60,11 @@ public record ScoreReport(
         var array = json.putArray("tables");
         tables.forEach(table -> array.add(TableJson.write(table)));
         return Evaluation.text(json.put("name", name).put("title", title).put("finding", finding));
+    }
+
+    /** Reads a report that another program wrote in the format of {@link #json}. */
+    public static ScoreReport read(Path file) throws IOException {
+        return read(new ObjectMapper().readTree(file.toFile()), "");
     }
 
     /** Reads what {@link #json} wrote. Older files have no name or title and get {@code stem} for both. */

@@ -1,0 +1,57 @@
+import json
+import subprocess
+import sys
+
+import pytest
+
+import peers
+from scores import estimate, gram_scores
+
+STORY = [
+    "Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.",
+    "The swap was mediated by Turkey, whose foreign minister urged the two sides to agree on a ceasefire.[1]",
+    "NATO allies will discuss further military aid and new sanctions against Moscow at a summit next week.",
+]
+
+
+def test_gram_scores_count_shared_runs_of_four_words():
+    assert gram_scores("a b c d e", "A b, c d x y z", []) == pytest.approx((1 / 3, 1 / 4, 1 / 2))
+    assert gram_scores("a b c d e", "The headline\na b c d e", ["the headline", "b c"]) == (1, 1, 1)
+    assert gram_scores("東京大学", "東 京 大 学", []) == (1, 1, 1)
+    assert gram_scores("a b c d", "", []) == (0, 0, 0)
+
+
+def test_intervals_resample_whole_sites():
+    assert estimate([("a", 1, 1)] * 50 + [("b", 0, 1)] * 50) == {"value": 0.5, "low": 0, "high": 1}
+
+
+def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
+    html = "<html><body><article>" + "".join(f"<p>{line}</p>" for line in STORY) + "</article></body></html>"
+    page = {"id": "p", "site": "d", "language": "en", "html": html, "body": " ".join(STORY)}
+    article = {"id": "a", "title": "Talks", "text": "\n\n".join([*STORY, " Subscribe to our newsletter", "Unsure"])}
+    labels = [*["on-topic,yes"] * 3, "spam,yes", "on-topic,no"]
+    files = {
+        "pages": json.dumps(page),
+        "articles": json.dumps(article),
+        "labels": "\n".join(["article,paragraph,label,sure,site", *(f"a,{n},{x},s" for n, x in enumerate(labels))]),
+        "held-out": json.dumps({"id": "p", "text": ""}),
+    }
+    for name, text in files.items():
+        (tmp_path / name).write_text(text)
+
+    arguments = ["pages", "articles", "labels", "report", "--held-out=held-out", "--quick"]
+    subprocess.run([sys.executable, peers.__file__, *arguments], cwd=tmp_path, check=True)
+
+    text, pages, speed = (table["rows"] for table in json.loads((tmp_path / "report").read_text())["tables"])
+    assert [(row["System"], row["Spam F1"]["value"], row["Articles emptied"]) for row in text] == [
+        ("Parasift", 1, 0),
+        ("C4, line rules only", 1, 0),
+        ("C4", 0.4, 1),  # it requires five sentences
+        ("FineWeb", 0.4, 1),
+    ]
+    assert [(row["System"], row["F1"]["value"]) for row in pages[:3]] == [
+        ("Parasift", 0),
+        ("trafilatura", 1),
+        ("Resiliparse", 1),
+    ]
+    assert [row["Passes"] for row in speed] == [1] * 8
