@@ -28,7 +28,7 @@ final class Growth {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         System.out.printf("%-32s%12s%12s%12s%12s  kB per CPU second%n", "", "5 kB", "50 kB", "500 kB", "5 MB");
         kinds.forEach((kind, line) -> {
-            time(classifier, line, 100); // so that the compiler is done
+            time(classifier, line, 100); // JIT warm-up
             System.out.printf("%-32s", kind);
             for (int times = 1; times <= 1_000; times *= 10) {
                 System.out.printf(Locale.ROOT, "%,12.0f", USUAL * times / 1e3 / time(classifier, line, times));
@@ -37,7 +37,7 @@ final class Growth {
         });
     }
 
-    /** Seconds an article; small ones are classified many times. */
+    /** Returns the seconds per article. Small articles are classified repeatedly. */
     private static double time(ParagraphClassifier classifier, IntFunction<String> line, int times) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; text.length() < USUAL * times; i++) {

@@ -63,7 +63,7 @@ final class Soak {
         Files.delete(log);
     }
 
-    /** Least memory in use after a collection. */
+    /** The minimum memory in use after a garbage collection. */
     private static int leastAfterGc(List<String> collections) {
         int least = Integer.MAX_VALUE;
         for (String line : collections) {
@@ -84,7 +84,7 @@ final class Soak {
         }
     }
 
-    /** Lines of the seeds in any order, each with a word that was never seen. */
+    /** Writes random lines of the seeds, each with a new word. */
     private static void feed(Process program) {
         SplittableRandom random = new SplittableRandom(1);
         try (Writer out = new BufferedWriter(

@@ -40,7 +40,7 @@ final class Start {
         }
 
         for (List<String> command : commands.values()) {
-            run(command); // builds the program where that is needed
+            run(command); // builds the program if necessary
         }
         Thread.sleep(20_000); // the first start of a build stores its classes in the background
         Map<String, double[][]> times = new LinkedHashMap<>();
@@ -70,7 +70,7 @@ final class Start {
         }
     }
 
-    /** Processor time of all processes that this one has started and that have ended. */
+    /** Returns the CPU time of all child processes that have ended. */
     private static double childrenSeconds() throws IOException {
         String[] fields = Files.readString(Path.of("/proc/self/stat"))
                 .replaceFirst(".*\\) ", "")

@@ -17,10 +17,10 @@ import org.parasift.bench.report.Label;
 
 /** The benchmarks in JMH's generated list, by their command-line names. */
 final class Catalog {
-    /** Class by name in lower case. */
+    /** The classes by lowercase name. */
     private final Map<String, Class<?>> classes = new TreeMap<>();
 
-    /** Names of classes by group, which is the last part of their package. */
+    /** The class names by group, which is the last part of their package. */
     private final Map<String, Set<String>> groups = new TreeMap<>();
 
     private Catalog() {}

@@ -74,7 +74,7 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     }
 
     /**
-     * Runs benchmarks and makes a report of them.
+     * Runs benchmarks and returns their report.
      *
      * @param includes JMH include patterns
      * @param talk whether JMH reports its iterations on standard output

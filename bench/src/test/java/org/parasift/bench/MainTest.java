@@ -35,13 +35,13 @@ class MainTest {
                 "render",
                 "--against"
             })
-    void wrongUsageIsTwoAndOneLine(String arguments) {
+    void usageErrorExitsWithTwoAndOneLine(String arguments) {
         assertThat(run(arguments.split(" ", -1))).isEqualTo(2);
         assertThat(err.toString().lines()).hasSize(1).first().asString().contains("--help shows the usage");
     }
 
     @Test
-    void helpIsZero() {
+    void helpExitsWithZero() {
         assertThat(run("--help")).isZero();
         assertThat(out.toString()).contains("--against").contains("--quick").contains("Exit codes");
     }
@@ -74,7 +74,7 @@ class MainTest {
     /** Benchmarks take minutes or hours, so only the words of these commands are tried. */
     @ParameterizedTest
     @MethodSource
-    void commandsOfThePagesAreUnderstood(String arguments) {
+    void documentedCommandsParse(String arguments) {
         String[] words = Pattern.compile("'([^']*)'|[^ ]+")
                 .matcher(arguments)
                 .results()
@@ -87,7 +87,7 @@ class MainTest {
         }
     }
 
-    static Stream<String> commandsOfThePagesAreUnderstood() throws IOException {
+    static Stream<String> documentedCommandsParse() throws IOException {
         List<Path> pages = new ArrayList<>();
         for (String page : List.of("README.md", "bench/README.md", "bench/reports/spark-notes.md")) {
             pages.add(Reports.root().resolve(page));
@@ -108,7 +108,7 @@ class MainTest {
     }
 
     @Test
-    void missingReportIsOne(@TempDir Path folder) {
+    void missingReportExitsWithOne(@TempDir Path folder) {
         String missing = folder.resolve("none.json").toString();
         assertThat(run("tokenizers", "--against", missing)).isEqualTo(1);
         assertThat(err.toString()).contains("none.json: no such file");
@@ -123,7 +123,7 @@ class MainTest {
     }
 
     @Test
-    void brokenReportIsOne(@TempDir Path folder) throws Exception {
+    void brokenReportExitsWithOne(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("broken.json"), "[1");
         assertThat(run("render", file.toString())).isEqualTo(1);
         assertThat(err.toString()).contains("broken.json: not a report");

@@ -16,7 +16,7 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * How fast does the built-in model sort the paragraphs of articles? Measures whole articles from text to probability, and feature
+ * How fast does the built-in model classify articles? Measures the whole path from text to probability, and feature
  * extraction alone.
  */
 @State(Scope.Thread)

@@ -27,7 +27,7 @@ public class ExtractBench {
     private final TribuoPipeline tribuo = new TribuoPipeline(new ParasiftTokenizer());
     private final TribuoPipeline universal = new TribuoPipeline(new UniversalTokenizer());
 
-    /** Ours: 64-bit keys into a reused vector. */
+    /** Extracts 64-bit keys into a reused vector. */
     @Benchmark
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) {
@@ -38,14 +38,14 @@ public class ExtractBench {
         });
     }
 
-    /** Tribuo's pipeline over our tokens: the same features as Strings, sorted. */
+    /** Runs Tribuo's pipeline on Parasift's tokens, which gives the same features as sorted strings. */
     @Benchmark
     @Label("Tribuo, Parasift tokenizer")
     public long tribuo(Counters work) {
         return sum(work, text -> tribuo.extract(text).size());
     }
 
-    /** Tribuo's pipeline over its UniversalTokenizer and lower case. */
+    /** Runs Tribuo's pipeline with its UniversalTokenizer and lowercasing. */
     @Benchmark
     @Label("Tribuo, UniversalTokenizer")
     public long tribuoUniversal(Counters work) {

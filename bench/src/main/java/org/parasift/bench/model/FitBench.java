@@ -25,7 +25,7 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 @State(Scope.Thread)
 @Label(value = "How long from labelled texts to a model, by the same trainer?", items = "texts")
 public class FitBench {
-    /** As {@code parasift train --trainer} reads it. */
+    /** The trainer, in the syntax of {@code parasift train --trainer}. */
     @Param({"logistic", "liblinear(loss=logistic)", "liblinear(loss=svm)"})
     public String trainer = "logistic";
 
@@ -33,7 +33,7 @@ public class FitBench {
     private final List<Example> examples = examples(texts);
     private final long bytes = LabelledText.utf8Bytes(texts);
 
-    /** Our pipeline; the number of features of the model. */
+    /** Trains with Parasift and returns the feature count. */
     @Benchmark
     @Label(value = "Parasift, with export and parity check", ours = true)
     public long parasift(Counters work) {
@@ -42,14 +42,14 @@ public class FitBench {
                 .size();
     }
 
-    /** Tribuo's pipeline over our tokens: the same features. */
+    /** Trains with Tribuo on Parasift's tokens, which gives the same features. */
     @Benchmark
     @Label("Tribuo, Parasift tokenizer")
     public long tribuo(Counters work) {
         return tribuo(new ParasiftTokenizer(), work);
     }
 
-    /** Tribuo's pipeline over its UniversalTokenizer, upper and lower case apart. */
+    /** Trains with Tribuo and its UniversalTokenizer, without lowercasing. */
     @Benchmark
     @Label("Tribuo, UniversalTokenizer")
     public long tribuoUniversal(Counters work) {

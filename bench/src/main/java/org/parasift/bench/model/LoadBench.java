@@ -20,7 +20,7 @@ public class LoadBench {
     private Path ours = Path.of("");
     private Path tribuos = Path.of("");
 
-    /** Trains, saves, and forgets the model. */
+    /** Trains and saves the models. */
     @Setup
     public void setUp() throws IOException {
         SameWeights weights = SameWeights.of(LabelledText.generatedUpTo(4_000_000));
@@ -30,14 +30,14 @@ public class LoadBench {
         weights.trained().serializeToFile(tribuos);
     }
 
-    /** Leaves nothing behind. */
+    /** Deletes the files. */
     @TearDown
     public void tearDown() throws IOException {
         Files.deleteIfExists(ours);
         Files.deleteIfExists(tribuos);
     }
 
-    /** Our model; the number of its features. */
+    /** Loads Parasift's model and returns its feature count. */
     @Benchmark
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) throws IOException {
@@ -45,7 +45,7 @@ public class LoadBench {
         return ModelFile.read(ours).size();
     }
 
-    /** Tribuo's model; the number of its features. */
+    /** Loads Tribuo's model and returns its feature count. */
     @Benchmark
     @Label("Tribuo")
     public long tribuo(Counters work) throws IOException {

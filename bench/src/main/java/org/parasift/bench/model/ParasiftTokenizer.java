@@ -7,8 +7,8 @@ import org.tribuo.util.tokens.Token.TokenType;
 import org.tribuo.util.tokens.Tokenizer;
 
 /**
- * Our tokenizer and folding behind Tribuo's interface, so that Tribuo's pipeline finds the same features as ours. Being
- * faster than Tribuo's own tokenizers it makes the peer look better, never worse.
+ * Adapts Parasift's tokenizer and case folding to Tribuo, so that both pipelines find the same features. It is faster
+ * than Tribuo's own tokenizers, which favours the baseline.
  */
 final class ParasiftTokenizer implements Tokenizer {
     private final org.parasift.token.Tokenizer tokenizer = org.parasift.token.Tokenizer.standard();

@@ -16,8 +16,8 @@ import org.tribuo.classification.sgd.linear.LinearSGDModel;
 import org.tribuo.math.la.DenseMatrix;
 
 /**
- * One set of weights in two systems: trained by Tribuo's text pipeline (over our tokens, folded), and moved feature by
- * feature into our model. Both give the same label for every text and probabilities that differ by rounding only.
+ * Holds the same weights as a Tribuo model and a Parasift model. Tribuo trains them on Parasift's case-folded tokens.
+ * Both models predict the same labels, and their probabilities differ only by rounding.
  */
 record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
     static SameWeights of(List<LabelledText> texts) {
@@ -54,7 +54,7 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
         return new SameWeights(tribuo, trained, Model.linear(recipe, labels, Link.SOFTMAX, bias, key, weights));
     }
 
-    /** Our keys by Tribuo's names: {@code word:the cat} is its {@code 2-N=the/cat}. */
+    /** Maps Tribuo's feature names to Parasift's keys, such as {@code 2-N=the/cat} to {@code word:the cat}. */
     private static Map<String, Long> keys(List<LabelledText> texts, FeatureExtractor extractor) {
         FeatureNames names = new FeatureNames();
         Page page = new Page();

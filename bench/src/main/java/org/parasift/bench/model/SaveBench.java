@@ -20,19 +20,19 @@ public class SaveBench {
     private final SameWeights weights = SameWeights.of(LabelledText.generatedUpTo(4_000_000));
     private Path file = Path.of("");
 
-    /** A file to write over. */
+    /** Creates the output file. */
     @Setup
     public void setUp() throws IOException {
         file = Files.createTempFile("parasift-bench", ".model");
     }
 
-    /** Leaves nothing behind. */
+    /** Deletes the file. */
     @TearDown
     public void tearDown() throws IOException {
         Files.deleteIfExists(file);
     }
 
-    /** Our model; the size of the file. */
+    /** Saves Parasift's model and returns the file size. */
     @Benchmark
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters work) throws IOException {
@@ -41,7 +41,7 @@ public class SaveBench {
         return Files.size(file);
     }
 
-    /** Tribuo's model, as protobuf; the size of the file. */
+    /** Saves Tribuo's model as protobuf and returns the file size. */
     @Benchmark
     @Label("Tribuo")
     public long tribuo(Counters work) throws IOException {

@@ -55,7 +55,7 @@ public class ScoreBench {
         }
     }
 
-    /** Ours with a session: columns and tables reused. */
+    /** Classifies with a session, which reuses its buffers. */
     @Benchmark
     @Label(value = "Parasift Session", ours = true)
     public long parasiftSession(Counters work) {
@@ -65,21 +65,21 @@ public class ScoreBench {
         });
     }
 
-    /** Ours, one Verdict a text. */
+    /** Classifies into one {@code Verdict} per text. */
     @Benchmark
     @Label(value = "Parasift classifyText", ours = true)
     public long parasiftClassifyText(Counters work) {
         return sum(work, text -> classifier.classifyText(text).probability());
     }
 
-    /** Tribuo's pipeline over our tokens, the very same features, and its predict. */
+    /** Predicts with Tribuo on Parasift's tokens, which gives the same features. */
     @Benchmark
     @Label("Tribuo predict, Parasift tokenizer")
     public long tribuo(Counters work) {
         return sum(work, text -> probability(weights.tribuo(), text));
     }
 
-    /** Tribuo's pipeline over its UniversalTokenizer and lower case; knows most of the features. */
+    /** Predicts with Tribuo's UniversalTokenizer and lowercasing, which finds most of the same features. */
     @Benchmark
     @Label("Tribuo predict, UniversalTokenizer")
     public long tribuoUniversal(Counters work) {
@@ -100,7 +100,7 @@ public class ScoreBench {
         return texts;
     }
 
-    /** Millionths of the sum over all texts, so that a test can compare and nothing is optimised away. */
+    /** Returns the sum over all texts in millionths, for tests and to prevent dead-code elimination. */
     private long sum(Counters work, ToDoubleFunction<String> probability) {
         double sum = 0;
         for (LabelledText text : texts) {

@@ -18,7 +18,7 @@ import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /**
- * What is it worth to score many rows at once? Scores news paragraphs with the built-in trees in three ways: a whole
+ * How much faster is scoring rows in batches? Scores news paragraphs with the built-in trees in three ways: a whole
  * article at once, complete trees without branches, and node by node.
  */
 @State(Scope.Thread)
@@ -54,7 +54,7 @@ public class TreesBench {
         }
     }
 
-    /** The rows of an article at once, as the model is scored. */
+    /** Scores all rows of an article at once, as the model does. */
     @Benchmark
     @Label(value = "Parasift, one batch per article", ours = true)
     public long parasift(Counters work) {
@@ -68,21 +68,21 @@ public class TreesBench {
         return Math.round(sum * 1e6);
     }
 
-    /** Complete trees, as a text alone is scored. */
+    /** Scores complete trees row by row, as the model does for a single text. */
     @Benchmark
     @Label("complete trees in parallel")
     public long completeTrees(Counters work) {
         return score(rows, work);
     }
 
-    /** A node after the other, with a branch at each. */
+    /** Walks the trees with a branch at each node. */
     @Benchmark
     @Label("node by node")
     public long nodeByNode(Counters work) {
         return score(withMissing, work);
     }
 
-    /** Millionths of the first output's sum, so that a test can compare and nothing is optimised away. */
+    /** Returns the first output's sum in millionths, for tests and to prevent dead-code elimination. */
     private long score(List<float[]> of, Counters work) {
         double sum = 0;
         for (float[] row : of) {

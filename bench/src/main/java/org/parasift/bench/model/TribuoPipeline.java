@@ -34,18 +34,18 @@ import org.tribuo.util.tokens.Tokenizer;
 public final class TribuoPipeline {
     static final long SEED = 1;
 
-    /** Held, because the logging system forgets the level of a logger that nobody holds. */
+    /** A strong reference, because a logger loses its level when it is garbage-collected. */
     private static final List<Logger> SILENCED =
             List.of(Logger.getLogger("org.tribuo"), Logger.getLogger("com.oracle.labs.mlrg.olcut"));
 
     private final TextFeatureExtractorImpl<Label> extractor;
 
-    /** A pipeline over a tokenizer, for one thread. */
+    /** Creates a pipeline with a tokenizer. It is not thread-safe. */
     public TribuoPipeline(Tokenizer tokenizer) {
         this(tokenizer, 2);
     }
 
-    /** The same with runs of up to so many words. */
+    /** Creates a pipeline with n-grams up to the given length. */
     public TribuoPipeline(Tokenizer tokenizer, int words) {
         SILENCED.forEach(logger -> logger.setLevel(Level.SEVERE));
         extractor = new TextFeatureExtractorImpl<>(new BasicPipeline(tokenizer, words));
@@ -55,12 +55,12 @@ public final class TribuoPipeline {
         return extractor.extract(LabelFactory.UNKNOWN_LABEL, text);
     }
 
-    /** Features and fit by logistic regression. */
+    /** Extracts features and fits a logistic regression. */
     public LinearSGDModel train(List<LabelledText> texts) {
         return (LinearSGDModel) train(texts, trainer(new TrainerSpec.Logistic(5, 1.0, 0.1)));
     }
 
-    /** Tribuo's trainer of these settings; its solver for support vectors is the one in the dual, as Tribuo's default is. */
+    /** Returns Tribuo's trainer for these settings. SVMs use the dual solver, which is Tribuo's default. */
     static Trainer<Label> trainer(TrainerSpec spec) {
         if (spec instanceof TrainerSpec.Logistic of) {
             return new LinearSGDTrainer(
@@ -72,7 +72,7 @@ public final class TribuoPipeline {
         return new LibLinearClassificationTrainer(type, of.cost(), 1000, of.eps(), SEED);
     }
 
-    /** Features and fit. */
+    /** Extracts features and fits a model with the given trainer. */
     public Model<Label> train(List<LabelledText> texts, Trainer<Label> trainer) {
         var source = new SimpleDataSourceProvenance(
                 "bench", OffsetDateTime.of(2026, 1, 1, 0, 0, 0, 0, ZoneOffset.UTC), new LabelFactory());

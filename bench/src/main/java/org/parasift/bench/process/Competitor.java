@@ -28,29 +28,29 @@ public record Competitor(
         String modelFile,
         Function<Inputs, List<String>> train,
         Function<Inputs, List<String>> predict) {
-    /** What fastText writes before a label. */
+    /** The prefix of fastText's labels. */
     public static final String LABEL_PREFIX = "__label__";
 
-    /** It trains on all cores, as Parasift does. */
+    /** The number of training threads: all cores, as for Parasift. */
     private static final String CORES = Integer.toString(Runtime.getRuntime().availableProcessors());
 
     private static final List<String> FASTTEXT_SETTINGS = List.of("-wordNgrams", "2", "-epoch", "5", "-thread", CORES);
 
     /**
-     * The setting that labels fastest: fastText's model has 2 million buckets of 100 numbers, whatever the texts; these suffice for
-     * some thousand texts.
+     * The settings with the fastest prediction. By default fastText allocates 2 million buckets of 100 dimensions;
+     * these smaller ones suffice for a few thousand texts.
      */
     private static final List<String> FASTTEXT_SMALL = List.of("-bucket", "200000", "-dim", "10");
 
-    /** The setting with which Tribuo labels fastest: no word pairs. Its model file does not keep it. */
+    /** Disables bigrams, which gives Tribuo's fastest prediction. Its model file does not store this setting. */
     private static final String TRIBUO_WORDS = "--words-alone";
 
     /**
-     * What all are given: a folder for models, rows to train on as CSV and as fastText wants them, and texts to label,
-     * one a line.
+     * The inputs of all systems: a model folder, the training rows as CSV and in fastText's format, and the texts to
+     * classify, one per line.
      */
     public record Inputs(Path folder, Path csv, Path fastText, Path texts) {
-        /** The usual files of a folder, with the rows to train on written in both forms; texts are one line each. */
+        /** Writes the training rows to a folder in both formats. Each text must be a single line. */
         public static Inputs write(Path folder, List<LabelledText> rows) throws IOException {
             Inputs inputs = new Inputs(
                     folder, folder.resolve("train.csv"), folder.resolve("train.txt"), folder.resolve("texts.txt"));
@@ -74,12 +74,12 @@ public record Competitor(
         }
     }
 
-    /** The file of the model that was trained. */
+    /** Returns the trained model's file. */
     public Path model(Inputs inputs) {
         return inputs.folder().resolve(modelFile);
     }
 
-    /** Of Parasift: another verb, with the model that was trained, on the rows that it was trained on. */
+    /** Returns another Parasift command that runs on the trained model and its training rows. */
     List<String> onTrainingRows(String verb, Inputs inputs) {
         String launcher = train.apply(inputs).get(0);
         return List.of(
@@ -104,7 +104,7 @@ public record Competitor(
         return right;
     }
 
-    /** {@code parasift train} and {@code classify} through the launcher, start-up of the virtual machine included. */
+    /** Runs {@code parasift train} and {@code classify} through the launcher, including JVM start-up. */
     public static Competitor parasift(Path launcher, String trainer, int threads) {
         String program = launcher.toString();
         String model = "parasift.psm";
@@ -126,12 +126,15 @@ public record Competitor(
                                 in.texts().toString())));
     }
 
-    /** {@code fasttext supervised} and {@code predict}, with one thread unless the settings say more, so that a run can be repeated. */
+    /**
+     * Runs {@code fasttext supervised} and {@code predict}. For reproducibility, it uses one thread unless the settings
+     * ask for more.
+     */
     public static Competitor fastText(List<String> settings) {
         return fastText("fasttext", "", settings);
     }
 
-    /** The same with settings of one's own, as {@code -lr 1 -epoch 25}. */
+    /** Runs fastText with custom settings, such as {@code -lr 1 -epoch 25}. */
     static Competitor ownFastText(String settings) {
         String name = "fasttext-own";
         String model = name + ".bin";
@@ -150,11 +153,11 @@ public record Competitor(
         return fastText(name, variant, name + ".bin", in -> supervised(in, name, settings));
     }
 
-    /** The same with the usual model quantized as fastText's manual shows it: for use where memory is short. */
+    /** Runs fastText with the default model, quantized as its manual recommends for limited memory. */
     static Competitor quantizedFastText(List<String> settings) {
         String name = "fasttext-quantized";
         return fastText(name, ", quantized", name + ".ftz", in -> {
-            // The second command trains again on what is left of the words, so it reads the rows as well.
+            // Quantization retrains on the pruned vocabulary, so it needs the training rows too.
             String both = "in=$1 out=$2; shift 2; \"$@\" && exec fasttext quantize -input \"$in\" -output \"$out\""
                     + " -qnorm -retrain -epoch 1 -cutoff 100000 -verbose 0 -thread " + CORES;
             return command(
@@ -184,14 +187,14 @@ public record Competitor(
     }
 
     /**
-     * Tribuo's text pipeline and its own model file, as {@code parasift bench tribuo-…}, with the trainer {@code
-     * logistic} or {@code liblinear} and Tribuo's own settings.
+     * Runs Tribuo's text pipeline through {@code parasift bench tribuo-…}, with the trainer {@code logistic} or {@code
+     * liblinear} and Tribuo's defaults.
      */
     public static Competitor tribuo(Path jar, String trainer) {
         return tribuo(jar, List.of("--trainer", trainer));
     }
 
-    /** The same with any options of {@code tribuo-train}. */
+    /** Runs Tribuo with custom options of {@code tribuo-train}. */
     public static Competitor tribuo(Path jar, List<String> settings) {
         return tribuo(jar, "tribuo", "", settings);
     }
@@ -221,7 +224,7 @@ public record Competitor(
         return command;
     }
 
-    /** Those that can be run here. */
+    /** Returns the systems that are installed. */
     static List<Competitor> all(Path root, String trainer) {
         List<Competitor> all = new ArrayList<>();
         Path launcher = root.resolve("parasift").toAbsolutePath();

@@ -58,17 +58,17 @@ public record EndToEnd(
         return new EndToEnd(train, test, bytes, pairs, some);
     }
 
-    /** Trains once, labels, and measures. */
+    /** Measures one training run and the prediction runs. */
     public Report run(RunInfo info, Consumer<String> say) throws IOException {
         return run(info, 1, say);
     }
 
     /**
-     * Trains, labels, and measures.
+     * Measures training and prediction.
      *
-     * @param trainings how often each trains
+     * @param trainings the number of training runs per system
      * @param say receives progress messages
-     * @throws IOException if a program fails or does not give one label a text
+     * @throws IOException if a program fails or does not give one label per text
      */
     public Report run(RunInfo info, int trainings, Consumer<String> say) throws IOException {
         Path folder = Files.createTempDirectory("parasift-bench");
@@ -216,7 +216,7 @@ public record EndToEnd(
                 .put("peakBytes", run.peakBytes());
     }
 
-    /** Writes the texts again and again until there are enough bytes; returns their labels. */
+    /** Repeats the texts until the file is large enough, and returns their labels. */
     private List<String> writeTexts(Path file) throws IOException {
         List<String> labels = new ArrayList<>();
         try (BufferedWriter lines = Files.newBufferedWriter(file)) {
@@ -232,7 +232,10 @@ public record EndToEnd(
         return labels;
     }
 
-    /** Texts on one line without quotes, labels without spaces, so that every system reads the same; texts without any letter are left out. */
+    /**
+     * Removes line breaks and quotes from texts and spaces from labels, so that every system reads the same data. Skips
+     * texts without letters.
+     */
     private static List<LabelledText> oneLine(List<LabelledText> rows) {
         return rows.stream()
                 .map(row -> new LabelledText(

@@ -35,8 +35,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
                     .start();
             long peak = 0;
             Duration cpu = Duration.ZERO;
-            // The last look before the end may be one poll old; memory peaks are held long enough, CPU time is not
-            // exact.
+            // The last sample may be one polling interval old, so the CPU time is approximate.
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 peak = Math.max(peak, peakBytes(process.pid()));
                 cpu = process.info().totalCpuDuration().orElse(cpu);
@@ -65,7 +64,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
                     .findFirst()
                     .orElse(0);
         } catch (IOException | java.io.UncheckedIOException e) {
-            return 0; // it ended between two looks, or this is no Linux
+            return 0; // the process has ended, or this is not Linux
         }
     }
 

@@ -19,7 +19,7 @@ public final class Programs {
                 .anyMatch(folder -> !folder.isEmpty() && Files.isExecutable(Path.of(folder, program)));
     }
 
-    /** The command that runs a jar with this Java. */
+    /** Returns the command that runs a jar on the current JVM. */
     public static List<String> ofJar(Path jar, String... arguments) {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Stream.concat(
@@ -28,7 +28,7 @@ public final class Programs {
                 .toList();
     }
 
-    /** Deletes a folder and all that is in it. */
+    /** Deletes a folder recursively. */
     public static void delete(Path folder) throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

@@ -19,13 +19,13 @@ import org.parasift.bench.text.NewsCorpus;
  * How fast does Spark classify a corpus compared with the command line, and does memory grow with the corpus? Times whole
  * programs on the same generated articles, and on a tenth of them.
  *
- * @param programs {@code classify}, or masters of Spark such as {@code local[2]}
- * @param bytes of the corpus
+ * @param programs {@code classify}, or Spark masters such as {@code local[2]}
+ * @param bytes the corpus size
  */
 public record SparkRun(Path launcher, List<String> programs, long bytes, long seed) {
     private static final String HEAP = "-Xmx2g";
 
-    /** What a line of the log says of the heap, in MB: {@code 120M->45M(512M)}. */
+    /** Matches the heap sizes in a GC log line, such as {@code 120M->45M(512M)}. */
     private static final Pattern USED = Pattern.compile("Pause (?:Young|Full).*->([0-9]+)M\\(");
 
     /** Measures each program once. */

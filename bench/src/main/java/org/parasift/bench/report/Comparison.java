@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public record Comparison(List<Change> changes, double machine, List<String> warnings) {
     private static final int ENOUGH_PEERS = 3;
 
-    /** How one measurement has changed: how many times slower it has become, below 1 if it is faster. */
+    /** The slowdown factor of one measurement, below 1 if it has become faster. */
     public record Change(Measurement before, Measurement now, double slower) {}
 
     public Comparison {
@@ -55,19 +55,19 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         return new Comparison(changes, machine(changes), warnings);
     }
 
-    /** How many times slower ours has become, the machine's own change taken out; peers as they are. */
+    /** Returns the slowdown factor, corrected for the machine's change if the measurement is Parasift's. */
     public double adjusted(Change change) {
         return change.now().ours() ? change.slower() / machine : change.slower();
     }
 
-    /** What is ours and has become slower by more than {@code factor}. */
+    /** Returns Parasift's measurements that have slowed down by more than {@code factor}. */
     public List<Change> slowerThan(double factor) {
         return changes.stream()
                 .filter(change -> change.now().ours() && adjusted(change) > factor)
                 .toList();
     }
 
-    /** The comparison as text, one line a measurement. */
+    /** Formats the comparison with one line per measurement. */
     public String text(double factor) {
         StringBuilder text = new StringBuilder();
         warnings.forEach(warning -> text.append("warning: ").append(warning).append('\n'));
@@ -102,7 +102,7 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         return peers.length < ENOUGH_PEERS ? 1 : median(peers);
     }
 
-    /** The median; sorts the array. */
+    /** Sorts the array and returns its median. */
     public static double median(double[] values) {
         Arrays.sort(values);
         int middle = values.length / 2;

@@ -21,9 +21,9 @@ public final class JmhResults {
     private JmhResults() {}
 
     /**
-     * Makes a report of a result file.
+     * Converts a result file to a report.
      *
-     * @throws BenchException if the file is not what JMH writes
+     * @throws BenchException if the file is not in JMH's format
      */
     public static Report report(RunInfo run, Path jmhJson) throws IOException {
         JsonNode raw = new ObjectMapper().readTree(jmhJson.toFile());
@@ -74,7 +74,7 @@ public final class JmhResults {
                 Map.of());
     }
 
-    /** The 99.9 % confidence interval; of too few samples for one, the lowest and the highest. */
+    /** Returns the 99.9% confidence interval, or the range if there are too few samples. */
     private static double[] whisker(JsonNode metric) {
         double score = metric.path("score").asDouble();
         double error = metric.path("scoreError").asDouble();
@@ -105,7 +105,7 @@ public final class JmhResults {
         return group.toString();
     }
 
-    /** {@code Tokenizers} for {@code TokenizersBench}. */
+    /** Returns {@code Tokenizers} for {@code TokenizersBench}. */
     public static String name(Class<?> benchmarks) {
         String name = benchmarks.getSimpleName();
         return name.endsWith("Bench") ? name.substring(0, name.length() - "Bench".length()) : name;
@@ -118,7 +118,7 @@ public final class JmhResults {
         return label;
     }
 
-    /** The class of a benchmark. */
+    /** Returns the class of a benchmark. */
     public static Class<?> type(String name) {
         try {
             return Class.forName(name, false, JmhResults.class.getClassLoader());
@@ -127,7 +127,7 @@ public final class JmhResults {
         }
     }
 
-    /** The benchmark of a name, in any letter case. */
+    /** Finds a benchmark by name, ignoring case. */
     public static Method method(Class<?> type, String name) {
         return Arrays.stream(type.getMethods())
                 .filter(method ->

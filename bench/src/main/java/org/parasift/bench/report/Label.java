@@ -9,12 +9,12 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 public @interface Label {
-    /** On a class its question, on a method the name of what is measured. */
+    /** The question that a class answers, or the system that a method measures. */
     String value();
 
     /** Whether the method measures Parasift; only such methods can fail a comparison. */
     boolean ours() default false;
 
-    /** On a class: what {@code items} counts, in the plural. */
+    /** The plural name of the unit that {@code items} counts. Applies only to classes. */
     String items() default "tokens";
 }

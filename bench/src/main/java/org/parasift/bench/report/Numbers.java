@@ -7,7 +7,7 @@ import java.util.Locale;
 final class Numbers {
     private Numbers() {}
 
-    /** {@code 0.034}, {@code 4.81}, {@code 48.1}, {@code 481}, {@code 4,810}. */
+    /** Formats a number as {@code 0.034}, {@code 4.81}, {@code 48.1}, {@code 481}, {@code 4,810}. */
     static String plain(double value) {
         double size = Math.abs(value);
         if (size == 0) {
@@ -25,7 +25,7 @@ final class Numbers {
         return bytes < 0.05 ? "0" : bytes < 99.95 ? String.format(Locale.ROOT, "%.1f", bytes) : plain(bytes);
     }
 
-    /** {@code 68.2 M}, {@code 950 k}. */
+    /** Formats a rate as {@code 68.2 M} or {@code 950 k}. */
     static String rate(double perSecond) {
         if (perSecond <= 0) {
             return "–";
@@ -35,7 +35,7 @@ final class Numbers {
                 : perSecond >= 1e3 ? plain(perSecond / 1e3) + " k" : plain(perSecond);
     }
 
-    /** {@code ±3.1}; {@code 45.0–51.2} for an asymmetric interval. */
+    /** Formats an interval as {@code ±3.1}, or {@code 45.0–51.2} for an asymmetric interval. */
     static String whisker(Measurement m) {
         if (m.low() == m.high()) {
             return "one run";
@@ -45,7 +45,7 @@ final class Numbers {
         return Math.abs(up - down) < 0.01 * m.value() ? "±" + plain(up) : plain(m.low()) + "–" + plain(m.high());
     }
 
-    /** {@code a, b and c}. */
+    /** Joins items as {@code a, b and c}. */
     static String list(List<String> items) {
         int last = items.size() - 1;
         return last < 1
@@ -53,12 +53,12 @@ final class Numbers {
                 : String.join(", ", items.subList(0, last)) + " and " + items.get(last);
     }
 
-    /** {@code 4.05×}. */
+    /** Formats a ratio as {@code 4.05×}. */
     static String ratio(double ratio) {
         return plain(ratio) + "×";
     }
 
-    /** The range of a ratio over both intervals, {@code 3.9–4.2×}; empty for single runs. */
+    /** Formats the range of a ratio over both intervals, {@code 3.9–4.2×}; empty for single runs. */
     static String ratioRange(Measurement ours, Measurement peer) {
         if (ours.low() == ours.high() && peer.low() == peer.high()) {
             return "";

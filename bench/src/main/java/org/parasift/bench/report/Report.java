@@ -62,7 +62,7 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
         return groups;
     }
 
-    /** Returns the reference for speedups: the one named parasift, or else our fastest, or else the fastest. */
+    /** Returns the reference for speedups: the one named parasift, or else Parasift's fastest, or else the fastest. */
     static Measurement yardstick(List<Measurement> fastestFirst) {
         return fastestFirst.stream()
                 .filter(m -> m.ours() && m.name().equals("parasift"))

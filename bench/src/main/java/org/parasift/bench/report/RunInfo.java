@@ -95,7 +95,7 @@ public record RunInfo(
                     .findFirst()
                     .orElse(System.getProperty("os.arch"));
         } catch (IOException e) {
-            return System.getProperty("os.arch"); // a nicety of the report, not worth failing for
+            return System.getProperty("os.arch"); // the CPU model is optional
         }
     }
 
@@ -106,7 +106,7 @@ public record RunInfo(
         return head.isEmpty() ? "unknown" : head + (dirty ? "+" : "");
     }
 
-    /** What git says; nothing if there is no git or no repository. */
+    /** Returns git's output, or an empty string without git or a repository. */
     private static String git(Path root, String... arguments) {
         List<String> command = Stream.concat(Stream.of("git", "-C", root.toString()), Stream.of(arguments))
                 .toList();

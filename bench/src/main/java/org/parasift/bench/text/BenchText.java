@@ -18,14 +18,14 @@ import org.parasift.train.io.Resources;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * The kinds of text that benchmarks read. A seeded generator makes them from the five seed articles and two small
+ * The benchmark texts. A seeded generator creates them from the five seed articles and two small
  * samples, so the same kind and size give the same characters everywhere; a test pins their digests.
  *
  * <p>{@code -Dbench.corpus=FILE} replaces {@link #ENGLISH} with a text file, and {@code -Dbench.bytes=N} changes the
  * size from the default of 10 MB.
  */
 public enum BenchText {
-    /** News as in the seeds, spam lines included. */
+    /** News like the seed articles, including spam lines. */
     ENGLISH {
         @Override
         List<String> make(int bytes, RandomGenerator random) {
@@ -34,7 +34,7 @@ public enum BenchText {
         }
     },
 
-    /** News in Russian: two bytes a letter in UTF-8, long words. */
+    /** Russian news, with long words and two bytes per letter in UTF-8. */
     RUSSIAN {
         @Override
         List<String> make(int bytes, RandomGenerator random) {
@@ -44,9 +44,8 @@ public enum BenchText {
     },
 
     /**
-     * Half English, half paragraphs in eleven other languages and scripts and in the manner of social media (emoji,
-     * flags, handles). Without Thai and its like: there ICU4J and java.text look words up in dictionaries, and the rules
-     * alone do not.
+     * Half English, half eleven other languages and social media text (emoji, flags, handles). It excludes scripts such
+     * as Thai, which ICU4J and java.text segment with dictionaries rather than rules.
      */
     MIXED {
         @Override
@@ -58,7 +57,7 @@ public enum BenchText {
         }
     },
 
-    /** What no newspaper prints: the shapes that drive a tokenizer off its fast path. */
+    /** Pathological text that forces tokenizers off their fast paths. */
     PATHOLOGICAL {
         @Override
         List<String> make(int bytes, RandomGenerator random) {
@@ -66,10 +65,10 @@ public enum BenchText {
         }
     };
 
-    /** The size measured on when none is asked for. */
+    /** The default size in bytes. */
     public static final int STANDARD_BYTES = 10_000_000;
 
-    /** The paragraphs of a file have to fit the 2 GB heap of a fork. */
+    /** Limits a file so that its paragraphs fit in a fork's 2 GB heap. */
     private static final long LARGEST_FILE = 200_000_000;
 
     static final long SEED = 0x9A7A51F7L;
@@ -81,12 +80,12 @@ public enum BenchText {
             "003_bd0859deabb9f25c",
             "004_75c9cd5cad82818f");
 
-    /** Paragraphs of this kind, together at least {@code bytes} long in UTF-8 and at most one paragraph longer. */
+    /** Generates at least {@code bytes} bytes of UTF-8, exceeding that by at most one paragraph. */
     public List<String> paragraphs(int bytes) {
         return make(bytes, new SplittableRandom(SEED));
     }
 
-    /** What the benchmarks read: {@link #paragraphs(int)} after the two system properties. */
+    /** Returns the benchmark input: {@link #paragraphs(int)}, adjusted by the two system properties. */
     public List<String> paragraphs() {
         String own = System.getProperty("bench.corpus", "");
         if (this == ENGLISH && !own.isEmpty()) {
@@ -199,7 +198,7 @@ public enum BenchText {
         return text.toString();
     }
 
-    /** The lines of a resource of the benchmarks that are not blank, stripped. */
+    /** Returns the stripped, non-blank lines of a resource. */
     private static List<String> lines(String name) {
         return stripped(
                 Resources.text(BenchText.class, "/org/parasift/bench/" + name).lines());

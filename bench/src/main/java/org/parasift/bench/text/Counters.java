@@ -11,13 +11,13 @@ import org.openjdk.jmh.annotations.State;
 @State(Scope.Thread)
 @AuxCounters(AuxCounters.Type.OPERATIONS)
 public class Counters {
-    /** UTF-8 bytes of text read, whatever the form they were read in. */
+    /** The size of the text read, as UTF-8 bytes regardless of its representation. */
     public long textBytes;
 
     /** Tokens found, or texts scored where texts are the unit. */
     public long items;
 
-    /** Counts what a call has read and found. */
+    /** Adds the counts of one call. */
     public void add(long moreTextBytes, long moreItems) {
         textBytes += moreTextBytes;
         items += moreItems;

@@ -11,12 +11,12 @@ import java.util.SplittableRandom;
  * so that they can be learned.
  */
 public record LabelledText(String label, String text) {
-    /** The usual length of a film review. */
+    /** The typical length of a film review. */
     private static final int CHARS = 1300;
 
     private static final List<String> LABELS = List.of("early", "late");
 
-    /** Texts, together about {@code bytes} long; the same for the same size. */
+    /** Generates about {@code bytes} bytes of texts, deterministically. */
     public static List<LabelledText> generated(int bytes) {
         List<MarkovText> chains = List.of(
                 new MarkovText(BenchText.someSeeds(0, 2), true), new MarkovText(BenchText.someSeeds(2, 5), true));
@@ -34,7 +34,7 @@ public record LabelledText(String label, String text) {
         return texts;
     }
 
-    /** The text in pieces of at most so many characters, cut at blanks where there are any. */
+    /** Splits a text into pieces of a maximum length, at whitespace if possible. */
     public List<LabelledText> pieces(int most) {
         List<LabelledText> pieces = new ArrayList<>();
         int end;
@@ -47,14 +47,14 @@ public record LabelledText(String label, String text) {
         return pieces;
     }
 
-    /** The same in random order, always the same one. fastText learns in the order of its file, and badly from sorted labels. */
+    /** Shuffles with a fixed seed. fastText trains in file order and performs badly on sorted labels. */
     public static List<LabelledText> shuffled(List<LabelledText> texts) {
         List<LabelledText> shuffled = new ArrayList<>(texts);
         Collections.shuffle(shuffled, new Random(BenchText.SEED));
         return shuffled;
     }
 
-    /** All texts, and again from the first one until they have so many bytes. */
+    /** Returns all texts, repeated until they reach the given size. */
     public static List<LabelledText> repeated(List<LabelledText> texts, long bytes) {
         List<LabelledText> all = new ArrayList<>(texts);
         for (long size = utf8Bytes(texts); size > 0 && size < bytes; ) {
@@ -69,7 +69,7 @@ public record LabelledText(String label, String text) {
         return BenchText.utf8Bytes(texts.stream().map(LabelledText::text).toList());
     }
 
-    /** The size asked for by {@code -Dbench.bytes}, at most {@code most}: training a peer takes its time. */
+    /** Returns {@code -Dbench.bytes}, capped at {@code most} because baselines train slowly. */
     public static List<LabelledText> generatedUpTo(int most) {
         return generated(Math.min(most, Integer.getInteger("bench.bytes", most)));
     }

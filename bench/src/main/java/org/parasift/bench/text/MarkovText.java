@@ -8,12 +8,11 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Endless paragraphs in the manner of a sample. Which piece follows which is drawn from the sample (a chain of order
- * one over what stands between spaces, so {@code "war,"} keeps its comma and paragraphs are as long as the sample's);
- * one long word in four is spelt anew by a chain of order two over letters, because real text never stops bringing new
- * words, and a tokenizer's branches should not learn ours by heart.
+ * Generates paragraphs that resemble a sample. A first-order Markov chain over space-separated pieces preserves
+ * punctuation and paragraph lengths. One long word in four is respelled by a second-order chain over letters, so that
+ * the vocabulary keeps growing as in real text and the branch predictor cannot memorize it.
  *
- * <p>Immutable after construction; the same sample and the same generator state give the same paragraphs.
+ * <p>Immutable. The same sample and generator state give the same paragraphs.
  */
 final class MarkovText {
     private static final int LONGEST_PARAGRAPH = 120;
@@ -29,7 +28,7 @@ final class MarkovText {
     /**
      * Learns a sample.
      *
-     * @param paragraphs what to imitate, at least one, none blank
+     * @param paragraphs the sample: at least one paragraph, none blank
      * @param spaced whether the language puts spaces between words; without them each code point is a piece
      */
     MarkovText(List<String> paragraphs, boolean spaced) {
@@ -69,7 +68,7 @@ final class MarkovText {
         return text.toString();
     }
 
-    /** A word that begins like {@code word}. */
+    /** Generates a word that begins like {@code word}. */
     private void invent(String word, RandomGenerator random, StringBuilder into) {
         int from = into.length();
         into.append(word, 0, 2);

@@ -8,17 +8,14 @@ import java.util.Iterator;
 import org.parasift.text.Article;
 import org.parasift.train.io.JsonWriter;
 
-/**
- * A file of generated articles ({@link NewsText}) as scrapers store them: a line of JSON each, with id, address and
- * text.
- */
+/** Writes generated articles ({@link NewsText}) as JSONL with an id, a URL and a text. */
 public record NewsCorpus(long bytes, long articles, long paragraphs) {
     private static final int SITES = 100;
 
     /**
-     * Writes a corpus, an article at a time.
+     * Writes a corpus, one article at a time.
      *
-     * @param bytes at least, and at most an article more; the same for the same size and seed
+     * @param bytes the minimum size, exceeded by at most one article
      */
     public static NewsCorpus write(Path file, long bytes, long seed) throws IOException {
         long size = 0;

@@ -19,15 +19,14 @@ import java.util.zip.GZIPInputStream;
 import org.parasift.text.Article;
 
 /**
- * Articles as they are scraped: a headline, paragraphs of prose, and what a site adds to them. Made of the pinned English
- * by a seeded generator, in the measures of scraped news: some twenty paragraphs of 240 chars on average, every fourth article
- * with its headline repeated, most with a block of other headlines or calls to subscribe at its end.
+ * Generates articles that resemble scraped news, from a fixed seed. They have about twenty paragraphs of 240 characters
+ * on average. One in four repeats its headline, and most end in teasers or subscription prompts.
  *
- * <p>{@code -Dbench.articles=FILE} puts articles of one's own in their place: lines of JSON with a {@code text} each, a
- * paragraph a line, also gzipped; the first {@value #MOST} are read.
+ * <p>{@code -Dbench.articles=FILE} reads the first {@value #MAX_ARTICLES} articles of a JSONL file instead. It may be gzipped,
+ * and each {@code text} has one paragraph per line.
  */
 public final class NewsText {
-    private static final int MOST = 2000;
+    private static final int MAX_ARTICLES = 2000;
     private static final int STANDARD_BYTES = 10_000_000;
     private static final int PROSE = 200;
     private static final int HEADLINE_WORDS = 9;
@@ -41,7 +40,10 @@ public final class NewsText {
 
     private NewsText() {}
 
-    /** What the benchmarks read: after the system properties, else about as many bytes as {@link BenchText} makes. */
+    /**
+     * Returns the benchmark input: the file that the system property names, or as many bytes as {@link BenchText}
+     * generates.
+     */
     public static List<Article> articles() {
         String own = System.getProperty("bench.articles", "");
         List<Article> articles =
@@ -50,7 +52,7 @@ public final class NewsText {
         return articles;
     }
 
-    /** Articles, together at least {@code bytes} chars and at most one article more; the same for the same size. */
+    /** Generates at least {@code bytes} chars of articles, deterministically, exceeding that by at most one article. */
     public static List<Article> generated(int bytes) {
         List<Article> articles = new ArrayList<>();
         Iterator<Article> endless = generated(BenchText.SEED);
@@ -62,7 +64,7 @@ public final class NewsText {
         return articles;
     }
 
-    /** Endless articles, the same for the same seed. */
+    /** Generates an infinite sequence of articles from a seed. */
     static Iterator<Article> generated(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         MarkovText chain = new MarkovText(BenchText.seeds(), true);
@@ -109,7 +111,9 @@ public final class NewsText {
         try (InputStream bytes = Files.newInputStream(file);
                 InputStream plain = file.toString().endsWith(".gz") ? new GZIPInputStream(bytes) : bytes;
                 BufferedReader lines = new BufferedReader(new InputStreamReader(plain, StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null && articles.size() < MOST; line = lines.readLine()) {
+            for (String line = lines.readLine();
+                    line != null && articles.size() < MAX_ARTICLES;
+                    line = lines.readLine()) {
                 List<String> paragraphs = json.readTree(line)
                         .path("text")
                         .asText()

@@ -29,7 +29,10 @@ public final class TextSet {
         long read(String paragraph, Counters found) throws IOException;
     }
 
-    /** Has all paragraphs read; returns the sum. Each benchmark has a virtual machine of its own, which knows one reader and calls it directly. */
+    /**
+     * Reads all paragraphs and returns the checksum. Each benchmark runs in its own JVM, so the call to the reader is
+     * monomorphic.
+     */
     public long read(Counters found, Reader reader) throws IOException {
         long sum = 0;
         for (String paragraph : paragraphs) {
@@ -39,13 +42,13 @@ public final class TextSet {
         return sum;
     }
 
-    /** The paragraphs; the caller must not write to the array. */
+    /** Returns the paragraphs; the array must not be modified. */
     @SuppressWarnings("EI_EXPOSE_REP") // read in the measured loop, a copy would be measured too
     public String[] paragraphs() {
         return paragraphs;
     }
 
-    /** Their length in UTF-8, all together. */
+    /** Returns the total size in UTF-8. */
     public long utf8Bytes() {
         return utf8Bytes;
     }

@@ -19,9 +19,9 @@ import org.parasift.token.Tokens;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * What does it cost to come from English news to one hash a folded word? A classifier needs words in this form. Lucene is measured
- * with the 32-bit String hash, which is the cheapest, and with a common 64-bit hash. The hashCode of its term
- * attribute is unsuitable because it includes the offsets.
+ * How fast is English news converted to hashes of case-folded words, as a classifier needs them? Lucene is measured
+ * with the 32-bit String hash, which is the cheapest, and with a common 64-bit hash. The hashCode of its term attribute
+ * is unsuitable because it includes the offsets.
  */
 @State(Scope.Thread)
 @Label("What does it cost to come from English news to one hash a folded word?")
@@ -37,7 +37,7 @@ public class FoldHashBench {
 
     private final UniversalTokenizer universal = new UniversalTokenizer();
 
-    /** Ours: the 64-bit hash column. */
+    /** Reads Parasift's 64-bit hash column. */
     @Benchmark
     @Label(value = "Parasift", ours = true)
     public long parasift(Counters counters) throws IOException {
@@ -54,14 +54,14 @@ public class FoldHashBench {
         });
     }
 
-    /** Lucene StandardTokenizer, LowerCaseFilter, 31 h + c over the chars of the term as a String would do it. */
+    /** Runs Lucene's StandardTokenizer and LowerCaseFilter, and hashes each term as {@code String} does. */
     @Benchmark
     @Label("Lucene, lower case, 32-bit hash")
     public long luceneHash32(Counters counters) throws IOException {
         return lucene(word -> polynomial(word.buffer(), word.length()), counters);
     }
 
-    /** Lucene StandardTokenizer, LowerCaseFilter, 64-bit FNV-1a over the chars of the term. */
+    /** Runs Lucene's StandardTokenizer and LowerCaseFilter, and hashes each term with 64-bit FNV-1a. */
     @Benchmark
     @Label("Lucene, lower case, 64-bit FNV-1a")
     public long luceneHash64(Counters counters) throws IOException {
@@ -85,7 +85,7 @@ public class FoldHashBench {
         });
     }
 
-    /** Tribuo UniversalTokenizer, its String in lower case, String.hashCode: how Tribuo's text pipeline gets there. */
+    /** Runs Tribuo's UniversalTokenizer and hashes the lowercased strings, as Tribuo's text pipeline does. */
     @Benchmark
     @Label("Tribuo Universal, String, lower case, hashCode")
     public long tribuoUniversal(Counters counters) throws IOException {

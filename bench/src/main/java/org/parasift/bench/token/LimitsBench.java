@@ -21,7 +21,7 @@ public class LimitsBench {
     private final char[] chars = new char[longest(text)];
     private final byte[] classes = classes();
 
-    /** Copies each paragraph with {@code getChars}; adds up first and last chars. */
+    /** Copies each paragraph with {@code getChars} and sums its first and last chars. */
     @Benchmark
     @Label("copy the chars")
     public long copy(Counters counters) throws IOException {
@@ -45,7 +45,7 @@ public class LimitsBench {
         });
     }
 
-    /** Copies, then looks every char up in a table of 64 K bytes and adds up what stands there. */
+    /** Copies each paragraph and sums the entries of its chars in a 64 KB table. */
     @Benchmark
     @Label("copy and look up each char")
     public long copyAndLookUp(Counters counters) throws IOException {

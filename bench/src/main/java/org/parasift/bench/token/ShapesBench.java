@@ -43,12 +43,12 @@ public class ShapesBench {
     private final StringBuilder[] builders =
             Arrays.stream(text.paragraphs()).map(StringBuilder::new).toArray(StringBuilder[]::new);
 
-    /** All forms of the same text, moved together in memory as {@link TextSet#of} does. */
+    /** Prepares all representations of the text and compacts them as {@link TextSet#of} does. */
     public ShapesBench() {
         System.gc();
     }
 
-    /** A list of records with their folded Strings, for people. */
+    /** Tokenizes into a list of records with case-folded strings. */
     @Benchmark
     @Label(value = "List<Token>", ours = true)
     public long listOfTokens(Counters counters) throws IOException {
@@ -63,14 +63,14 @@ public class ShapesBench {
         });
     }
 
-    /** Reused columns, one paragraph String a call. */
+    /** Tokenizes each paragraph's {@code String} into reused columns. */
     @Benchmark
     @Label(value = "columns, String input", ours = true)
     public long columns(Counters counters) throws IOException {
         return text.read(counters, columns);
     }
 
-    /** A cursor, one paragraph String a call. */
+    /** Reads each paragraph's {@code String} with a cursor. */
     @Benchmark
     @Label(value = "cursor, String input", ours = true)
     public long cursor(Counters counters) throws IOException {
@@ -85,7 +85,7 @@ public class ShapesBench {
         });
     }
 
-    /** Reused columns, one StringBuilder a paragraph: a CharSequence that is no String. */
+    /** Tokenizes each paragraph's {@code StringBuilder} into reused columns. */
     @Benchmark
     @Label(value = "columns, StringBuilder input", ours = true)
     public long charSequence(Counters counters) {
@@ -96,7 +96,7 @@ public class ShapesBench {
         });
     }
 
-    /** Reused columns, one array of chars a paragraph. */
+    /** Tokenizes each paragraph's char array into reused columns. */
     @Benchmark
     @Label(value = "columns, char[] input", ours = true)
     public long chars(Counters counters) {
@@ -107,7 +107,7 @@ public class ShapesBench {
         });
     }
 
-    /** Reused columns, one array of UTF-8 a paragraph; offsets are bytes. */
+    /** Tokenizes each paragraph's UTF-8 bytes into reused columns, with byte offsets. */
     @Benchmark
     @Label(value = "columns, UTF-8 input", ours = true)
     public long bytes(Counters counters) {
@@ -118,7 +118,7 @@ public class ShapesBench {
         });
     }
 
-    /** All paragraphs of an article in one call, a new object an article; offsets count from the article's beginning. */
+    /** Tokenizes a whole article per call into a new object, with offsets relative to the article. */
     @Benchmark
     @Label(value = "TokenizedArticle, new", ours = true)
     public long articleNew(Counters counters) {
@@ -126,7 +126,7 @@ public class ShapesBench {
                 .tokens());
     }
 
-    /** All paragraphs of an article in one call, the same object filled again. */
+    /** Tokenizes a whole article per call into a reused object. */
     @Benchmark
     @Label(value = "TokenizedArticle, reused", ours = true)
     public long articleFilled(Counters counters) {
@@ -136,7 +136,7 @@ public class ShapesBench {
         });
     }
 
-    /** For scale: Lucene, one paragraph String a call. */
+    /** Tokenizes each paragraph's {@code String} with Lucene, as a baseline. */
     @Benchmark
     @Label("Lucene StandardTokenizer, String input")
     public long lucene(Counters counters) throws IOException {

@@ -17,19 +17,18 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * A tokenizer as the benchmarks call it: once a paragraph, reused where it can be, every token visited and its offsets added
- * to a sum ({@link #add}), so that the compiler cannot leave anything out. An adapter keeps its tokenizer and buffers: one
- * thread each.
+ * Calls a tokenizer once per paragraph and adds every token's offsets to a checksum ({@link #add}), which prevents
+ * dead-code elimination. An adapter reuses its tokenizer and buffers, so it is not thread-safe.
  */
 sealed interface TokenizerAdapter extends TextSet.Reader {
-    /** The sum with one token more; offsets count from the beginning of the token's paragraph. */
+    /** Adds a token to the checksum. Offsets are relative to its paragraph. */
     static long add(long sum, int start, int end) {
         return sum + 31L * start + end;
     }
 
     /**
-     * Ours: strict UAX #29, words only, offsets out of reused columns. The kind of each token is computed in the same pass, its
-     * hash too if the columns have a place for it; this adapter reads neither.
+     * Parasift's tokenizer: strict UAX #29, words only, with offsets in reused columns. The same pass computes each
+     * token's kind, and its hash if the columns store one; this adapter reads neither.
      */
     final class Parasift implements TokenizerAdapter {
         private final Tokenizer tokenizer = Tokenizer.standard();
@@ -54,8 +53,8 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * Lucene's StandardTokenizer, one instance reused, a StringReader a paragraph as its interface wants it: UAX #29, words
-     * only, words over 255 chars cut; it copies each word's chars into its term attribute.
+     * Lucene's StandardTokenizer, reused, with the {@code StringReader} per paragraph that its API requires. It follows
+     * UAX #29, returns only words, splits those over 255 chars, and copies each into its term attribute.
      */
     final class Lucene implements TokenizerAdapter {
         private final StandardTokenizer tokenizer = new StandardTokenizer();
@@ -79,9 +78,9 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * ICU4J's word BreakIterator of the root locale, one instance reused with {@code setText(String)}: UAX #29 but for the
-     * colon, dictionaries for Chinese, Japanese and Thai. Every boundary is visited, pieces that are no word (rule status
-     * below {@code WORD_NONE_LIMIT}) are left out, as Lucene and we do.
+     * ICU4J's word BreakIterator for the root locale, reused with {@code setText(String)}. It follows UAX #29 except
+     * for colons, with dictionaries for Chinese, Japanese and Thai. The adapter visits every boundary and skips
+     * non-words (rule status below {@code WORD_NONE_LIMIT}), as Lucene and Parasift do.
      */
     final class Icu implements TokenizerAdapter {
         private final BreakIterator words = BreakIterator.getWordInstance(ULocale.ROOT);
@@ -104,8 +103,8 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * The JDK's word BreakIterator of the root locale, one instance reused with {@code setText(String)}. Its rules are older
-     * than UAX #29. Every boundary is visited, pieces that begin with neither letter nor digit are left out.
+     * The JDK's word BreakIterator for the root locale, reused with {@code setText(String)}. Its rules predate UAX #29.
+     * The adapter visits every boundary and skips segments that do not start with a letter or digit.
      */
     final class JavaText implements TokenizerAdapter {
         private final java.text.BreakIterator words = java.text.BreakIterator.getWordInstance(Locale.ROOT);
@@ -128,8 +127,8 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * OpenNLP's SimpleTokenizer, {@code tokenizePos}: runs of one character class (letters, digits, other), punctuation
-     * among the tokens; an array of spans a paragraph.
+     * OpenNLP's SimpleTokenizer. {@code tokenizePos} returns an array of spans per paragraph: runs of one character
+     * class (letters, digits, other), including punctuation.
      */
     final class OpenNlp implements TokenizerAdapter {
         private final SimpleTokenizer tokenizer = SimpleTokenizer.INSTANCE;
@@ -147,8 +146,8 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * A tokenizer of Tribuo, one instance reused with {@code reset}: every token it finds, punctuation included where it
-     * yields punctuation, read by offsets only; the String of a token is not asked for.
+     * A Tribuo tokenizer, reused with {@code reset}. The adapter reads the offsets of all tokens, including any
+     * punctuation, and never requests their strings.
      */
     final class Tribuo implements TokenizerAdapter {
         private final org.tribuo.util.tokens.Tokenizer tokenizer;
@@ -171,7 +170,7 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
         }
     }
 
-    /** The regular expression {@code \w+}, one matcher reset to each paragraph: ASCII letters, digits and low lines. */
+    /** The regular expression {@code \w+} with a reused matcher. It matches ASCII letters, digits and underscores. */
     final class Regex implements TokenizerAdapter {
         private final Matcher words = Pattern.compile("\\w+").matcher("");
 
@@ -190,8 +189,8 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
     }
 
     /**
-     * {@code String.split(" ")}, the JDK's fast path for one char: Strings between spaces, punctuation sticking to them. It
-     * gives no offsets; lengths are added up in their place.
+     * {@code String.split(" ")}, which takes the JDK's single-character fast path and leaves punctuation attached. It
+     * has no offsets, so the adapter sums lengths.
      */
     final class Split implements TokenizerAdapter {
         @Override

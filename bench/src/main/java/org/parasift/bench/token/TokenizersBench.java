@@ -16,8 +16,8 @@ import org.tribuo.util.tokens.impl.SplitPatternTokenizer;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 
 /**
- * How fast do the tokenizers of the JVM find the words of English news? Each call tokenizes one paragraph on one thread and reads the offsets
- * of every token. {@link TokenizerAdapter} documents any extra work that a library does.
+ * How fast do JVM tokenizers split English news into words? Each call tokenizes one paragraph on one thread and reads
+ * the offsets of every token. {@link TokenizerAdapter} documents any extra work that a library does.
  */
 @State(Scope.Thread)
 @Label("How fast do the tokenizers of the JVM find the words of English news?")

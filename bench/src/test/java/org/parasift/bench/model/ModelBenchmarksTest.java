@@ -125,7 +125,7 @@ class ModelBenchmarksTest {
     }
 
     @Test
-    void bothWaysThroughTheBuiltInModelSayTheSame() {
+    void sessionAndVerdictsAgree() {
         BuiltInBench bench = new BuiltInBench();
         Counters work = new Counters();
         long spam = BenchmarkMethods.call(bench, "parasift", work);
@@ -150,7 +150,7 @@ class ModelBenchmarksTest {
     }
 
     @Test
-    void whatIsLoadedIsWhatWasSaved() throws Exception {
+    void loadedModelsEqualTheSavedOnes() throws Exception {
         LoadBench load = new LoadBench();
         load.setUp();
         SaveBench save = new SaveBench();

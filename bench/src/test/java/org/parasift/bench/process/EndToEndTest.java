@@ -85,7 +85,7 @@ class EndToEndTest {
     }
 
     @Test
-    void fastTextTakesSettingsOfOnesOwn() throws Exception {
+    void fastTextAcceptsCustomSettings() throws Exception {
         Competitor own = endToEnd(PROGRAM, 1)
                 .andFastText("-lr 1 -epoch 25")
                 .competitors()
@@ -105,7 +105,7 @@ class EndToEndTest {
     }
 
     @Test
-    void failureNamesTheProgramAndWhatItSaid() {
+    void failureIncludesTheProgramAndItsErrorOutput() {
         assertThatThrownBy(() -> ProcessRun.of(List.of("sh", "-c", "echo no such model >&2; exit 3"), out()))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("exited with code 3: no such model");

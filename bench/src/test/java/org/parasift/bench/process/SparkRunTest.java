@@ -28,7 +28,7 @@ class SparkRunTest {
             """;
 
     @Test
-    void everyProgramJudgesTheCorpusAndATenthOfIt(@TempDir Path folder) throws Exception {
+    void everyProgramClassifiesTheCorpusAndATenthOfIt(@TempDir Path folder) throws Exception {
         Path launcher = Files.writeString(folder.resolve("parasift"), PROGRAM);
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         Table table = new SparkRun(launcher, List.of("classify", "local[2]"), 400_000, 1)

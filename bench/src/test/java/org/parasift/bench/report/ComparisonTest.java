@@ -17,7 +17,7 @@ class ComparisonTest {
     }
 
     @Test
-    void oursAtHalfItsSpeedIsTwiceAsSlow() {
+    void halfTheSpeedIsASlowdownOfTwo() {
         Comparison comparison = Comparison.of(Samples.report(400, 100, 50, 25), Samples.report(200, 100, 50, 25));
         assertThat(comparison.slowerThan(1.9)).hasSize(1);
         assertThat(comparison.slowerThan(2.1)).isEmpty();
@@ -25,7 +25,7 @@ class ComparisonTest {
     }
 
     @Test
-    void slowMachineIsNotOurFault() {
+    void slowerMachineIsNotARegression() {
         Comparison comparison = Comparison.of(Samples.report(400, 100, 50, 25), Samples.report(200, 50, 25, 12.5));
         assertThat(comparison.machine()).isCloseTo(2, within(1e-9));
         assertThat(comparison.slowerThan(1.05)).isEmpty();
@@ -33,13 +33,13 @@ class ComparisonTest {
     }
 
     @Test
-    void fastMachineDoesNotHideOurSlowness() {
+    void fasterMachineDoesNotHideARegression() {
         Comparison comparison = Comparison.of(Samples.report(400, 100, 50, 25), Samples.report(400, 200, 100, 50));
         assertThat(comparison.slowerThan(1.9)).hasSize(1);
     }
 
     @Test
-    void twoPeersAreNotEnoughToJudgeTheMachine() {
+    void twoBaselinesCannotEstimateTheMachineSpeed() {
         Comparison comparison = Comparison.of(Samples.report(400, 100, 50), Samples.report(200, 50, 25));
         assertThat(comparison.machine()).isEqualTo(1);
         assertThat(comparison.slowerThan(1.9)).hasSize(1);
@@ -52,7 +52,7 @@ class ComparisonTest {
     }
 
     @Test
-    void whatIsOnlyInOneReportIsLeftOut() {
+    void unmatchedMeasurementsAreSkipped() {
         Report before = Samples.report(400, 100);
         Report now = Samples.report(List.of(Samples.bar("other", true, 3)));
         Comparison comparison = Comparison.of(before, now);

@@ -47,7 +47,7 @@ class JmhResultsTest {
     }
 
     @Test
-    void strangeFilesAreRefused(@TempDir Path folder) throws Exception {
+    void invalidFilesAreRejected(@TempDir Path folder) throws Exception {
         assertThatThrownBy(() -> only(folder, "{}")).isInstanceOf(BenchException.class);
         assertThatThrownBy(() -> only(folder, "[{\"benchmark\": \"no.such.Bench.x\"}]"))
                 .isInstanceOf(BenchException.class)

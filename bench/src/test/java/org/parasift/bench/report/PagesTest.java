@@ -21,7 +21,7 @@ class PagesTest {
     private final Report report = Samples.report(400, 100, 50);
 
     @Test
-    void markdownSaysHowManyTimesAsFast() {
+    void markdownShowsTheSpeedup() {
         assertThat(SpeedPage.of(report).markdown())
                 .contains("| **The parasift** | 400 | ±40.0 | 64.0 M | 1,000 | 0 | 1 | |\n")
                 .contains("| The peer0 | 100 | ±10.0 | 16.0 M | 1,000 | 40.0 | 4.00× | 3.27–4.89× |\n")
@@ -37,7 +37,7 @@ class PagesTest {
     }
 
     @Test
-    void yardstickIsWhatIsCalledParasiftElseOurFastestElseTheFastest() {
+    void speedupReferencePrefersParasift() {
         Measurement peer = Samples.bar("peer", false, 9);
         Measurement fast = Samples.bar("parasift2", true, 8);
         Measurement plain = Samples.bar("parasift", true, 7);
@@ -81,14 +81,14 @@ class PagesTest {
     }
 
     @Test
-    void whatIsWrittenIsReadAgain(@TempDir Path folder) throws Exception {
+    void reportSurvivesARoundTrip(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("report.json");
         report.write(file);
         assertThat(Report.read(file)).isEqualTo(report);
     }
 
     @Test
-    void whatIsNoReportIsNamed(@TempDir Path folder) throws Exception {
+    void invalidReportIsNamed(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("x.json"), "{\"run\": 3}");
         assertThatThrownBy(() -> Report.read(file))
                 .isInstanceOf(BenchException.class)
@@ -99,7 +99,7 @@ class PagesTest {
     @CsvSource(
             delimiter = '|',
             value = {"0|0", "0.0341|0.034", "0.9997|1.00", "4.806|4.81", "48.06|48.1", "99.96|100", "4806|4,806"})
-    void threeDigitsThatMatter(double value, String text) {
+    void numbersHaveThreeSignificantDigits(double value, String text) {
         assertThat(Numbers.plain(value)).isEqualTo(text);
     }
 

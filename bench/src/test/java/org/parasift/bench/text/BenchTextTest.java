@@ -34,7 +34,7 @@ class BenchTextTest {
 
     @ParameterizedTest
     @EnumSource
-    void sizeIsWhatWasAskedForOrOneParagraphMore(BenchText kind) {
+    void sizeExceedsTheRequestByAtMostOneParagraph(BenchText kind) {
         List<String> paragraphs = kind.paragraphs(50_000);
         long all = BenchText.utf8Bytes(paragraphs);
         long last = BenchText.utf8Bytes(paragraphs.subList(paragraphs.size() - 1, paragraphs.size()));
@@ -49,7 +49,7 @@ class BenchTextTest {
     }
 
     @Test
-    void piecesEndAtBlanksAndHoldAllOfTheText() {
+    void piecesEndAtWhitespaceAndCoverTheText() {
         LabelledText text = new LabelledText("a", "one two three incomprehensibilities");
         assertThat(text.pieces(9))
                 .extracting(LabelledText::text)
@@ -77,7 +77,7 @@ class BenchTextTest {
     }
 
     @Test
-    void ownCorpusTakesThePlaceOfEnglish(@TempDir Path folder) throws Exception {
+    void customCorpusReplacesEnglish(@TempDir Path folder) throws Exception {
         Path file = Files.writeString(folder.resolve("own.txt"), "  One line.\n\nAnother one.\n");
         System.setProperty("bench.corpus", file.toString());
         try {
@@ -114,7 +114,7 @@ class BenchTextTest {
     }
 
     @Test
-    void ownArticlesTakeTheirPlace(@TempDir Path folder) throws Exception {
+    void customArticlesReplaceGeneratedOnes(@TempDir Path folder) throws Exception {
         Path file = folder.resolve("own.jsonl.gz");
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
             out.write("{\"text\":\"One.\\n\\nTwo.\"}\n{\"text\":\"\"}\n".getBytes(StandardCharsets.UTF_8));
