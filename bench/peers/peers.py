@@ -53,7 +53,8 @@ def main() -> None:
 
     files = filter(None, [args.pages, args.articles, args.labels, args.held_out])
     peers = ", ".join(f"{name} {version(name)}" for name in ("trafilatura", "Resiliparse", "jusText", "datatrove"))
-    inputs = f"{len(articles)} articles from {count_sites(articles)} sites, {len(pages)} pages from {count_sites(pages)} sites"
+    inputs = f"{len(articles)} articles from {count_sites(articles)} sites"
+    inputs += f", {len(pages)} pages from {count_sites(pages)} sites"
     report = {
         "run": {"Input": f"{inputs}; {peers}, Python {sys.version.split()[0]}"},
         "sha256": {file.name: hashlib.sha256(file.read_bytes()).hexdigest() for file in files},

@@ -19,7 +19,8 @@ table = pa.table({
 })
 codecs = {"id": "none", "text": "snappy", "time": "gzip", "day": "zstd", "tags.list.element": "brotli", "price": "lz4"}
 pq.write_table(table, "v1.parquet", compression=codecs, store_schema=False, row_group_size=1)
-pq.write_table(table, "v2.parquet", compression="zstd", store_schema=False, data_page_version="2.0", use_dictionary=False)
+pq.write_table(table, "v2.parquet", compression="zstd", store_schema=False,
+               data_page_version="2.0", use_dictionary=False)
 pq.write_table(pa.table({"text": ["a" * 20_000_000]}), "large.parquet", compression="zstd", write_statistics=False)
 
 blocks = [{"type": "p", "text": "Talks"}, {"type": "image", "url": "u"}, {"type": "p", "text": "Advert"}]

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         sortOptions = false,
         footer = {
             "",
-            "Example:",
+            "Examples:",
             "  parasift bench html --data DIR --texts held-out.jsonl",
             "  parasift bench peers --data DIR --held-out held-out.jsonl"
         })
