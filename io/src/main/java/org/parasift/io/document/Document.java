@@ -37,9 +37,15 @@ public sealed interface Document {
         String trimmed = whole ? ParagraphSplitter.trim(text) : text;
         Article article =
                 whole && !trimmed.isEmpty() ? Article.of(id, List.of(trimmed)) : ParagraphSplitter.split(id, text);
-        return article.paragraphs().isEmpty()
-                ? new Failed(id, where + ": no paragraph (expected a line that is not blank)")
-                : new Text(id, article, origin.withPageIn(id, origin.value()));
+        if (!article.paragraphs().isEmpty()) {
+            return new Text(id, article, origin.withPageIn(id, origin.value()));
+        }
+        List<String> remarks = new ArrayList<>();
+        if (HtmlText.isPage(origin.value())) {
+            HtmlText.page(id, origin.value(), remarks::add);
+        }
+        String cause = remarks.isEmpty() ? " (expected a line that is not blank)" : ": " + remarks.get(0);
+        return new Failed(id, where + ": no paragraph" + cause);
     }
 
     /**

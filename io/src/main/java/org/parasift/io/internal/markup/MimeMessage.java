@@ -47,7 +47,7 @@ public record MimeMessage(boolean isPage, MarkupSource source) {
                 } else if (!part.source.text().isEmpty() && !(hasBody && part.isAttachment())) {
                     body.add(part);
                 } else if (!NO_STORY.matcher(part.type).matches() && (part.isAttachment() || !part.isText())) {
-                    notices.accept("attachment skipped: " + part.description());
+                    notices.accept("attachment skipped: " + part.type.replaceAll("\\p{C}", "?"));
                 }
             }
             if (hasBody || body.stream().anyMatch(MimeMessage::hasText) || (!body.isEmpty() && messages.size() == 1)) {

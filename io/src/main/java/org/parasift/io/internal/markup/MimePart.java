@@ -14,8 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.apache.james.mime4j.MimeException;
-import org.apache.james.mime4j.codec.DecodeMonitor;
-import org.apache.james.mime4j.codec.DecoderUtil;
 import org.apache.james.mime4j.stream.EntityState;
 import org.apache.james.mime4j.stream.Field;
 import org.apache.james.mime4j.stream.MimeConfig;
@@ -123,12 +121,5 @@ final class MimePart {
     boolean isAttachment() {
         String disposition = header("content-disposition");
         return disposition.isEmpty() ? !header("name").isEmpty() : !disposition.equals("inline");
-    }
-
-    /** Returns the file name, or else the media type, without control characters. */
-    String description() {
-        String name = header(header("filename").isEmpty() ? "name" : "filename");
-        return DecoderUtil.decodeEncodedWords(name.isEmpty() ? type : name, DecodeMonitor.SILENT)
-                .replaceAll("\\p{C}", "?");
     }
 }

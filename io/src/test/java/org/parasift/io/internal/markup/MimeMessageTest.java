@@ -63,7 +63,7 @@ class MimeMessageTest {
                 part("application/pdf; name=b.pdf", "%PDF"),
                 part("text/plain", "Three <c>\nwrapped"));
         assertThat(texts(mail)).containsExactly("One\n\nTwo\n\nThree <c> wrapped\n");
-        assertThat(notices).containsExactly("attachment skipped: ä.html", "attachment skipped: b.pdf");
+        assertThat(notices).containsExactly("attachment skipped: text/html", "attachment skipped: application/pdf");
     }
 
     @Test
