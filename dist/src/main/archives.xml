@@ -38,7 +38,7 @@
       <outputDirectory>licences</outputDirectory>
       <fileMode>0644</fileMode>
     </fileSet>
-    <!-- Not there in a build without a network, since its plugin leaves such builds alone. -->
+    <!-- Absent from offline builds, which the SBOM plugin skips. -->
     <fileSet>
       <directory>${project.build.directory}</directory>
       <outputDirectory/>
@@ -52,6 +52,11 @@
     <file>
       <source>${project.build.directory}/parasift-${project.version}.jar</source>
       <outputDirectory>lib</outputDirectory>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>src/main/README.txt</source>
+      <outputDirectory/>
       <fileMode>0644</fileMode>
     </file>
     <file>

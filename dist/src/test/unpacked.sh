@@ -1,6 +1,6 @@
 #!/bin/sh
-# Does an unpacked archive work? From another folder, through a link, with blanks in its path, in a locale without UTF-8, with no
-# folder that can be written beside it. Takes the path of the archives without .tar.gz.
+# Tests an unpacked archive: from another folder, through a link, with spaces in its path, in a locale without UTF-8, and in a
+# read-only folder. The argument is the archive's path without .tar.gz.
 set -eu
 unset JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS # Java would echo them on standard error
 # root may write anywhere, unless it gives that right up.
@@ -49,8 +49,10 @@ java=${JAVA_HOME:+$JAVA_HOME/bin/}java
 (mkdir "$room/empty" && cd "$room/empty" && "$java" -jar "$home/lib/$name.jar" train >report.txt 2>&1) || fail "java -jar train"
 cmp -s "$room/empty/model/parasift.psm" model/parasift.psm || fail "java -jar trains another model"
 "$java" -jar "$home/lib/$name.jar" classify -m model/parasift.psm Kyjiw.txt | cmp -s - verdicts.csv || fail "java -jar"
+! ../sift --help | grep -Eq '^  (spark|bench) ' || fail "the help lists commands that the archive lacks"
+[ ! -e "$home/man/man1/parasift-spark.1" ] || fail "a manual page for spark in the archive"
 for file in completions/parasift.bash completions/parasift.zsh completions/parasift.fish man/man1/parasift-classify.1 \
-    LICENSE licences/third-party.txt bin/parasift.cmd; do
+    README.txt LICENSE licences/third-party.txt bin/parasift.cmd; do
     [ -s "$home/$file" ] || fail "no $file in the archive"
 done
 [ ! -f "${1%/*}/bom.json" ] || [ -s "$home/bom.json" ] || fail "no bom.json in the archive"

@@ -13,4 +13,7 @@ for %%V in (PARASIFT_JAVA_OPTS JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAV
 rem Keeps the heap small during training; see lib/start.sh.
 set "HEAP="
 if defined COLLECTOR if "%~1"=="train" set "HEAP=-XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:PretenureSizeThreshold=1m -Xlog:gc+ergo=off"
-"%JAVA%" %COLLECTOR% %HEAP% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*
+rem Shortens compilation; see lib/start.sh.
+set "COMPILER="
+for %%C in (classify clean explain) do if "%~1"=="%%C" set "COMPILER=-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000"
+"%JAVA%" %COMPILER% %COLLECTOR% %HEAP% -Dsun.misc.unsafe.memory.access=allow "-Dparasift.seeds=%HOME%\seeds" %JAVA_OPTS% %PARASIFT_JAVA_OPTS% -jar "%PROGRAM%" %*

@@ -121,6 +121,10 @@ start() {
     fi
     columns=${columns#* }
     compiler=
+    case ${1:-} in
+        # Less inlining halves the optimizing compiler's CPU time, which it takes from the classifying threads.
+        classify | clean | explain) compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000' ;;
+    esac
     ! is_short "$@" || compiler=-XX:TieredStopAtLevel=1
     heap=
     case ${1:-} in

@@ -102,6 +102,11 @@ public final class ArticleCleaner {
         return with(ParagraphClassifier::bodyOnly);
     }
 
+    /** {@return a cleaner that keeps plain text in other languages whole, for review} */
+    public ArticleCleaner keepOtherLanguages() {
+        return with(own -> own.with(own.model().keepOtherLanguages()));
+    }
+
     /** {@return a cleaner that ignores markup and classifies web pages by their text} */
     public ArticleCleaner textOnly() {
         return with(ParagraphClassifier::textOnly);

@@ -16,7 +16,7 @@ final class HelpFiles {
     public static void main(String[] args) throws IOException {
         Path pages = Files.createDirectories(Path.of(args[0], "man", "man1"));
         write(pages.resolve("parasift.1"), "man");
-        for (String verb : Verbs.NAMES) {
+        for (String verb : Verbs.named()) {
             write(pages.resolve("parasift-" + verb + ".1"), "man", verb);
         }
         Path completions = Files.createDirectories(Path.of(args[0], "completions"));
@@ -25,7 +25,7 @@ final class HelpFiles {
         }
     }
 
-    /** Returns the output of a command. */
+    /** Writes the output of a command to a file. */
     private static void write(Path file, String... args) throws IOException {
         try (OutputStream out = Files.newOutputStream(file)) {
             Console console = new Console(new RecordOutput(out, file.toString()), System.err, Path.of("."));

@@ -24,6 +24,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
@@ -123,9 +124,17 @@ public final class Parasift {
         boolean isVerb = verb.parent() == null && !typed.startsWith("-");
         String likely = Suggestion.question(Suggestion.of(
                 typed, isVerb ? verb.subcommands().keySet() : verb.optionsMap().keySet()));
-        console.complain((isVerb && !typed.isEmpty() ? "no command '" + typed + "'" : e.getMessage()) + " (" + likely
+        console.complain((isVerb && !typed.isEmpty() ? "no command '" + typed + "'" : asDocumented(e)) + " (" + likely
                 + "try 'parasift" + (verb.parent() == null ? "" : " " + verb.name()) + " --help')");
         return ExitCode.WRONG_USAGE;
+    }
+
+    /** Picocli calls an option by its longest name, which may be an older alias of the first one. */
+    private static String asDocumented(ParameterException e) {
+        String message = String.valueOf(e.getMessage());
+        return (e.getArgSpec() instanceof OptionSpec option && option.names()[0].startsWith("--"))
+                ? message.replace("'" + option.longestName() + "'", "'" + option.names()[0] + "'")
+                : message;
     }
 
     /** Prints a one-line error and returns its exit code. */

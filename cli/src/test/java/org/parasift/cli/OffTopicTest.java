@@ -177,6 +177,11 @@ class OffTopicTest {
                 .isEqualTo("on-topic\non-topic\non-topic\nspam\n");
     }
 
+    @Test
+    void errorsUseTheDocumentedSpelling() {
+        assertThat(clean("", "--topic-threshold", 7).err()).contains("option '--topic-threshold'");
+    }
+
     private Run clean(String input, Object... options) {
         List<Object> words = new ArrayList<>(List.of("clean", "-"));
         words.addAll(List.of(options));

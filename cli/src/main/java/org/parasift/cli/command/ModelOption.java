@@ -29,7 +29,9 @@ public final class ModelOption {
             description = "Model file, or - for standard input (default: built-in).")
     private @Nullable Path model;
 
-    @Option(names = {"--any-topic", "--any-subject"}, description = "Keep articles on any topic and remove only their boilerplate.")
+    @Option(
+            names = {"--any-topic", "--any-subject"},
+            description = "Keep articles on any topic and remove only their boilerplate.")
     private boolean anyTopic;
 
     @Option(
@@ -39,6 +41,11 @@ public final class ModelOption {
             description =
                     "Drop articles whose topic probability is below P; lower values keep more (default: the model's).")
     private @Nullable Double topicThreshold;
+
+    @Option(
+            names = "--keep-other-languages",
+            description = "Keep plain text in other languages whole instead of cleaning it.")
+    private boolean keepOtherLanguages;
 
     /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
@@ -80,6 +87,7 @@ public final class ModelOption {
             }
             read = read.withSubjectThreshold(topicThreshold);
         }
+        read = keepOtherLanguages ? read.keepOtherLanguages() : read;
         return anyTopic ? read.anySubject() : read;
     }
 
@@ -135,7 +143,8 @@ public final class ModelOption {
     public static String fingerprint(Model model) {
         CRC32C sum = new CRC32C();
         String text = model.manifest() + " " + model.policy() + " " + model.calibration()
-                + model.topicModel().map(topic -> " " + topic.threshold()).orElse("");
+                + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
+                + (model.otherLanguages().isPresent() ? " languages" : "");
         sum.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(sum.getValue());
     }

@@ -56,13 +56,21 @@ public final class Verbs {
     /** Returns the commands that must be set up for a command line: usually one, or all if it names none. */
     public static List<String> named(String... args) {
         if (args.length == 0 || !NAMES.contains(args[0])) {
-            return NAMES;
+            return available();
         }
         if (!ABOUT_COMMANDS.contains(args[0])) {
             return List.of(args[0]);
         }
         boolean one = args.length == 2 && NAMES.contains(args[1]) && !args[0].equals(args[1]);
-        return one ? List.of(args) : NAMES;
+        return one ? List.of(args) : available();
+    }
+
+    /** Leaves out the separate programs unless a checkout's launcher, which can build them, has started this one. */
+    private static List<String> available() {
+        boolean checkout = !System.getProperty("parasift.root", ".").equals(".");
+        return NAMES.stream()
+                .filter(name -> checkout || !(name.equals("spark") || name.equals("bench")))
+                .toList();
     }
 
     public static Callable<Integer> verb(String name, Console console) {

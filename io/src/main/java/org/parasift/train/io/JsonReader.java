@@ -222,6 +222,9 @@ public final class JsonReader extends DataReader {
     }
 
     private static List<Integer> breaks(String text) {
+        if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) {
+            return List.of(); // the loop would take a sixth of the time spent reading JSONL
+        }
         List<Integer> breaks = new ArrayList<>();
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
