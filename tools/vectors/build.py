@@ -9,7 +9,7 @@ import numpy as np
 from huggingface_hub import hf_hub_download
 
 from encoder import Encoder, Floats
-from vocabulary import Entry, Unigram, select, wordpiece_words
+from vocabulary import WORD_START, Entry, Unigram, select, wordpiece_words
 
 ENCODER = ("sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2", "e8f8c211226b894fcb81acc59f3b34ba3efd5f42")
 
@@ -30,6 +30,9 @@ WHITENING = 0.2
 SMOOTHING = 3e-5
 """The parameter of smooth inverse frequency weighting: an entry with this probability has half the weight."""
 
+NEIGHBOURS = 6
+"""The number of English words that are listed for each entry."""
+
 MAX_LEVEL = 7
 CHUNK = 10_000
 
@@ -37,19 +40,20 @@ CHUNK = 10_000
 def main() -> None:
     """Downloads the sources, encodes the vocabulary and writes the table."""
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("output", type=Path, help="the table to write")
+    parser.add_argument("output", type=Path, help="the folder to write to")
     output: Path = parser.parse_args().output
-    output.parent.mkdir(parents=True, exist_ok=True)
+    output.mkdir(parents=True, exist_ok=True)
 
-    words = [word for source in WORD_LISTS for word in wordpiece_words(download(source, "tokenizer.json"))]
-    entries = select(Unigram(download(ENCODER, "tokenizer.json")), words)
+    multilingual, english = (wordpiece_words(download(source, "tokenizer.json")) for source in WORD_LISTS)
+    entries = select(Unigram(download(ENCODER, "tokenizer.json")), multilingual + english)
     encoder = Encoder(download(ENCODER, "model.safetensors"))
     chunks = []
     for start in range(0, len(entries), CHUNK):
         print(f"encoding {start:,} of {len(entries):,}", flush=True)
         chunks.append(encoder.encode([entry.ids for entry in entries[start : start + CHUNK]]))
-    output.write_bytes(serialize(entries, reduce(entries, np.concatenate(chunks))))
-    print(f"wrote {output} ({output.stat().st_size:,} bytes)")
+    vectors = reduce(entries, np.concatenate(chunks))
+    (output / "multilingual-1.bin").write_bytes(serialize(entries, vectors))
+    (output / "multilingual-1-concepts.bin").write_bytes(concepts(entries, vectors, english))
 
 
 def download(source: tuple[str, str], file: str) -> Path:
@@ -80,6 +84,24 @@ def serialize(entries: Sequence[Entry], vectors: Floats) -> bytes:
     header = struct.pack(">4sii?i", b"PSV1", vectors.shape[1], len(entries), True, len(text))
     rows: bytes = (levels[:, 0::2] << 4 | levels[:, 1::2]).tobytes()
     return header + text + bytes(scales.astype(">f4").tobytes()) + rows
+
+
+def concepts(entries: Sequence[Entry], vectors: Floats, english: Sequence[str]) -> bytes:
+    """Returns the nearest English words of each entry and their cosines, in the format that Concepts reads."""
+    words = {WORD_START + word for word in english if len(word) > 1 and word.isascii()}
+    unit = vectors / np.linalg.norm(vectors, axis=1, keepdims=True)
+    anchors = unit[[row for row, entry in enumerate(entries) if entry.text in words]]
+    nearest = np.zeros((len(entries), NEIGHBOURS), ">u2")
+    cosines = np.zeros((len(entries), NEIGHBOURS), np.uint8)
+    for start in range(0, len(entries), 512):
+        similarities = unit[start : start + 512] @ anchors.T
+        rows = np.arange(len(similarities))
+        for rank in range(NEIGHBOURS):
+            best = similarities.argmax(axis=1)
+            nearest[start + rows, rank] = best
+            cosines[start + rows, rank] = np.rint(255 * similarities[rows, best].clip(0, 1))
+            similarities[rows, best] = -1
+    return struct.pack(">ii", len(anchors), NEIGHBOURS) + nearest.tobytes() + cosines.tobytes()
 
 
 if __name__ == "__main__":

@@ -12,14 +12,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
+import org.parasift.features.VectorTable;
 
 /** Reads and writes the sections of a model file. */
 final class ModelSections {
     private static final String[] TAGS = {
-        "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "FINE", "LANG", "OMIT",
-        "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "TOPV", "FINE",
+        "LANG", "OMIT", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
@@ -28,7 +30,9 @@ final class ModelSections {
     static int version(Model model) {
         if (model.pipeline().generation == Generation.NEWS_4
                 || model.otherLanguages().isPresent()
-                || !model.omittedRules().isEmpty()) {
+                || !model.omittedRules().isEmpty()
+                || model.recipe().vectorTable().isPresent()
+                || extendedTopic(model).isPresent()) {
             return 4;
         }
         boolean layout = model.secondTrees()
@@ -39,7 +43,16 @@ final class ModelSections {
                 : model.secondTrees().isPresent() ? 2 : 1;
     }
 
+    private static Optional<TopicModel> extendedTopic(Model model) {
+        return model.topicModel().filter(TopicModel::hasExtension);
+    }
+
     static void write(Model model, DataOutputStream out) throws IOException {
+        optional("VECS", out, model.recipe().vectorTable().filter(table -> !table.isBuiltIn()), (table, to) -> {
+            byte[] bytes = table.toBytes();
+            to.writeInt(bytes.length);
+            to.write(bytes);
+        });
         section("RECP", out, to -> to.writeText(model.recipe().toString()));
         section("LABL", out, to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
@@ -64,6 +77,7 @@ final class ModelSections {
             optional("CTXT", out, tree.second().map(Trees::nodes), TreeSection::write);
         }
         optional("TOPC", out, model.topicFilter(), TopicFilter::write);
+        optional("TOPV", out, extendedTopic(model), TopicModel::writeExtension);
         optional("FINE", out, model.fineTuning(), FineTuning::write);
         optional("LANG", out, model.otherLanguages(), MarkupModel::writeSections);
         writeOmitted(model.omittedRules(), out);
@@ -95,7 +109,10 @@ final class ModelSections {
     static Model read(ModelReader in) {
         Map<String, ModelReader> sections = sections(in, List.of(TAGS));
         try {
-            FeatureRecipe recipe = FeatureRecipe.parse(all(sections, "RECP", from -> from.readText("recipe")));
+            List<VectorTable> tables = sections.containsKey("VECS")
+                    ? List.of(all(sections, "VECS", ModelSections::readVectors))
+                    : List.of();
+            FeatureRecipe recipe = FeatureRecipe.parse(all(sections, "RECP", from -> from.readText("recipe")), tables);
             List<String> labels = all(sections, "LABL", from -> from.readTexts("labels"));
             Knowledge knowledge = new Knowledge(
                     optional(sections, "IDFS", WeightSections::readIdf),
@@ -136,7 +153,7 @@ final class ModelSections {
                     link[0],
                     scorer,
                     knowledge,
-                    optional(sections, "TOPC", TopicFilter::read).orElse(null),
+                    readTopic(sections),
                     optional(sections, "FINE", FineTuning::read).orElse(null),
                     optional(sections, "LANG", MarkupModel::readSections).orElse(null),
                     readOmitted(sections));
@@ -147,6 +164,16 @@ final class ModelSections {
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static VectorTable readVectors(ModelReader from) {
+        return VectorTable.parse(from.readBytes(from.readCount(1, "vector table"), "vector table"));
+    }
+
+    private static @Nullable TopicFilter readTopic(Map<String, ModelReader> sections) {
+        return sections.containsKey("TOPV")
+                ? all(sections, "TOPV", all(sections, "TOPC", TopicFilter::read)::readExtension)
+                : optional(sections, "TOPC", TopicFilter::read).orElse(null);
     }
 
     /** Splits a file into its sections, which must appear in the order of the given tags. */

@@ -27,9 +27,14 @@ final class PagePredictions implements Predictions {
     private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
     private final TextPredictions text;
+
+    /** The predictions for the blocks that the markup model keeps, or {@link #text} if it cannot tell. */
+    private final TextPredictions story;
+
     private final BlockScores scores;
     private final boolean bodyOnly;
     private final boolean english;
+    private final boolean checksTopic;
     private final Optional<Topic> topic;
     private final boolean uncertainTopic;
 
@@ -49,12 +54,14 @@ final class PagePredictions implements Predictions {
         this.scores = new BlockScores(markup, page.tree());
         this.bodyOnly = bodyOnly;
         List<Paragraph> blocks = text.article().paragraphs();
-        TextPredictions story =
-                blocks.stream().anyMatch(block -> scores.isUnmarked(block.index())) ? text : text.of(story());
+        this.story = blocks.stream().anyMatch(block -> scores.isUnmarked(block.index())) ? text : text.of(story());
         this.english = isEnglish(story.article(), page.metadata().language().toLowerCase(Locale.ROOT));
-        this.topic = english ? story.topic() : Optional.of(Topic.NOT_CHECKED);
-        this.uncertainTopic = english && story.session().isTopicUncertain();
-        this.topicReasons = english ? story.session().topicReasons() : List.of();
+        // A short text in another language may pass for English in the session, which does not see the declared
+        // language.
+        this.checksTopic = english || storySession().isUnknownLanguage();
+        this.topic = checksTopic ? storySession().topic() : Optional.of(Topic.NOT_CHECKED);
+        this.uncertainTopic = checksTopic && storySession().isTopicUncertain();
+        this.topicReasons = checksTopic ? storySession().topicReasons() : List.of();
         double sum = topicReasons.isEmpty() ? Double.NEGATIVE_INFINITY : 0;
         for (Reason reason : topicReasons) {
             sum += reason.contribution();
@@ -74,6 +81,11 @@ final class PagePredictions implements Predictions {
             }
         }
         return kept.isEmpty() ? page : Article.of(page.id(), kept);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // tells whether the markup model selected the story
+    private Session storySession() {
+        return story == text ? story.session() : story.session().withoutBoilerplate();
     }
 
     private boolean isEnglish(Article story, String declared) {
@@ -153,5 +165,10 @@ final class PagePredictions implements Predictions {
     @Override
     public Optional<Topic> topic() {
         return topic;
+    }
+
+    @Override
+    public List<Reason> topicWords() {
+        return checksTopic ? storySession().topicWords() : List.of();
     }
 }

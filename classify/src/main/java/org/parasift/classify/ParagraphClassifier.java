@@ -208,6 +208,17 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Lists the words behind an article's {@link #topic}, with names such as {@code word:sanctions}. Their contributions,
+     * with that of {@code bias}, add up to the log-odds of the topic.
+     *
+     * @param article the article
+     * @return the contributions by descending magnitude, positive in favour of the topic; empty if the topic is not checked
+     */
+    public List<Reason> explainTopic(Article article) {
+        return model.pipeline().topic == null ? List.of() : predictions(article).topicWords();
+    }
+
+    /**
      * Classifies every paragraph of an article.
      *
      * @param article the article

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.util.List;
 import java.util.Optional;
 import org.parasift.text.Paragraph;
 
@@ -14,4 +15,7 @@ interface Predictions {
 
     /** Returns the article's topic; empty without a topic model. */
     Optional<Topic> topic();
+
+    /** Returns the words behind the topic; empty if it is not checked. */
+    List<Reason> topicWords();
 }

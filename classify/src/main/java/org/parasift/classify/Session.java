@@ -33,6 +33,9 @@ public final class Session {
 
     private int neutralBlock;
 
+    /** In another language: the last paragraph's own spam probability if the topic overrode it, otherwise NaN. */
+    private double overridden = Double.NaN;
+
     /** The predictor whose scores explain {@link #result}. */
     private ParagraphPredictor source;
 
@@ -40,7 +43,9 @@ public final class Session {
         this.pipeline = pipeline;
         this.predictor = new ParagraphPredictor(pipeline.scoring);
         this.source = predictor;
-        this.topic = pipeline.topic == null ? null : new TopicFilter.State(pipeline.topic, predictor.paragraph().page);
+        this.topic = pipeline.topic == null
+                ? null
+                : new TopicFilter.State(pipeline.topic, predictor.paragraph().page, this::isKept);
         this.rescorers = pipeline.rescorers();
         this.result = new ParagraphResult(pipeline.scoring.labels());
         this.dropLabel = result.labels.indexOf(pipeline.policy.dropLabel());
@@ -108,7 +113,7 @@ public final class Session {
                 ? neutralScores(opened, layout)
                 : null;
         if (topic != null) {
-            topic.reset(settings.title());
+            topic.reset(settings.title(), !unknownLanguage);
         }
     }
 
@@ -137,6 +142,7 @@ public final class Session {
     public int classify(int paragraph) {
         Objects.checkIndex(paragraph, paragraphs());
         source = predictor;
+        overridden = Double.NaN;
         PreparedArticle prepared = predictor.paragraph().prepared;
         if (neutral != null && prepared != null) {
             neutralBlock = prepared.paragraphOf(paragraph);
@@ -144,11 +150,11 @@ public final class Session {
             buffer[0] = 1 - buffer[1];
             result.set(buffer[1] > 0.5 ? 1 : 0, buffer);
             result.basis = Basis.LANGUAGE_NEUTRAL;
-            return result.label;
+            return applyTopic();
         }
         if (unknownLanguage) {
             result.setUnknownLanguage();
-            return result.label;
+            return applyTopic();
         }
         predictor.topicScore(topicScore());
         result.set(
@@ -159,6 +165,31 @@ public final class Session {
             source = Objects.requireNonNullElse(rescorers[i].rescore(predictor, result), source);
         }
         return result.label;
+    }
+
+    /** Raises the spam probability of a paragraph in another language to that of its topic, and returns its label. */
+    private int applyTopic() {
+        double spam = topic != null && filtersTopic() ? Link.logistic(topic.score()) : 0;
+        if (spam > Math.max(0.5, result.probabilities[1])) {
+            overridden = result.probabilities[1];
+            buffer[0] = 1 - spam;
+            buffer[1] = spam;
+            result.set(1, buffer);
+            result.basis = result.basis == Basis.UNKNOWN_LANGUAGE ? Basis.SUBJECT : result.basis;
+        }
+        return result.label;
+    }
+
+    /** Returns whether a prepared paragraph is kept by its own score, which makes it evidence of the topic. */
+    private boolean isKept(int paragraph) {
+        if (unknownLanguage) {
+            return neutral == null
+                    || pipeline.policy.decide(Link.logistic(neutral.score(paragraph, false))) != Decision.DROP;
+        }
+        predictor.topicScore(
+                pipeline.filtersTopic() ? ParagraphPredictor.ANY_TOPIC : ParagraphPredictor.NO_TOPIC_SCORE);
+        return predictor.predict(paragraph) == 0
+                || pipeline.policy.decide(predictor.probabilities()[1]) != Decision.DROP;
     }
 
     /**
@@ -184,15 +215,22 @@ public final class Session {
                 && source.greatestOutput() == ScoredParagraph.TOPIC;
         result.dropProbability = dropLabel < 0 ? Double.NaN : result.probabilities[dropLabel];
         result.ownDropProbability = byTopic ? source.probabilityWithoutTopic(buffer) : result.dropProbability;
+        if (!Double.isNaN(overridden)) {
+            result.ownDropProbability = overridden;
+        }
         result.markupStoryProbability = markupStoryProbability;
         result.knowsFeatures = source.knowsFeatures();
         result.singleLine = paragraphs() == 1;
-        result.uncertainTopic = !unknownLanguage && isTopicUncertain();
+        result.uncertainTopic = isTopicUncertain();
         return pipeline.decide(result);
     }
 
     /** Explains the paragraph that was classified last. */
     Explanation explain(Verdict verdict) {
+        if (topic != null && !Double.isNaN(overridden)) {
+            return new Explanation(
+                    verdict, result.labels.get(1), ScoredParagraph.TOPIC, topic.score(), topic.reasons());
+        }
         if (verdict.basis() == Basis.UNKNOWN_LANGUAGE) {
             return new Explanation(verdict, verdict.label(), 0, 0, List.of(new Reason("unknown language", 1, 0)));
         }
@@ -233,7 +271,25 @@ public final class Session {
 
     /** Returns the topic of the open article; empty without a topic model. */
     Optional<Topic> topic() {
-        return Optional.ofNullable(topic).map(state -> unknownLanguage ? Topic.NOT_CHECKED : state.topic());
+        return Optional.ofNullable(topic).map(TopicFilter.State::topic);
+    }
+
+    /** Returns the words behind the topic of the open article. */
+    List<Reason> topicWords() {
+        return topic == null ? List.of() : topic.words();
+    }
+
+    /** Declares that all paragraphs of the open article belong to its story. */
+    Session withoutBoilerplate() {
+        if (topic != null) {
+            topic.readAll();
+        }
+        return this;
+    }
+
+    /** Returns whether the open text is not in the language of a news model. */
+    boolean isUnknownLanguage() {
+        return unknownLanguage;
     }
 
     /** Returns whether the topic filter marks the open article for review. */
@@ -243,7 +299,7 @@ public final class Session {
 
     /** Returns the terms of the spam score that the topic gives each paragraph; empty if the filter is disabled. */
     List<Reason> topicReasons() {
-        if (!filtersTopic()) {
+        if (!filtersTopic() || (topic == null && unknownLanguage)) {
             return List.of();
         }
         if (topic != null) {

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.util.List;
 import java.util.Optional;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -42,5 +43,10 @@ record TextPredictions(Pipeline pipeline, ThreadLocal<Session> sessions, Article
     @Override
     public Optional<Topic> topic() {
         return session().topic();
+    }
+
+    @Override
+    public List<Reason> topicWords() {
+        return session().topicWords();
     }
 }

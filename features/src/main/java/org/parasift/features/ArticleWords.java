@@ -1,6 +1,7 @@
 package org.parasift.features;
 
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import org.parasift.features.text.ArticleText;
 import org.parasift.features.text.Stemmer;
 import org.parasift.features.text.Vocabulary;
@@ -16,7 +17,8 @@ import org.parasift.token.Tokens;
  * the lead down, so a whole page gives nearly the same vector as its story. Stored topic models depend on these constants.
  */
 public final class ArticleWords {
-    private static final float TITLE_WEIGHT = 2;
+    static final float TITLE_WEIGHT = 2;
+    static final float PROSE_WEIGHT = 1;
 
     /** The weight of a line of at least {@link #LINE_TOKENS} tokens that is not prose, such as a headline. */
     private static final float LINE_WEIGHT = 0.3f;
@@ -55,13 +57,16 @@ public final class ArticleWords {
      * @return the weighted counts, valid until the next call
      */
     public FeatureVector count(Page page, String title) {
+        return count(page, title, paragraph -> true);
+    }
+
+    private FeatureVector count(Page page, String title, IntPredicate story) {
         counts.clear();
         ArticleText text = page.text();
         Vocabulary vocabulary = page.vocabulary();
-        weighWords(text, vocabulary);
-        // Words are numbered by first occurrence, so the first without weight marks where reading stopped.
-        for (int word = 0; word < vocabulary.size() && wordWeights[word] > 0; word++) {
-            if ((vocabulary.lists(word) & WordLists.STOP) == 0) {
+        weighWords(text, vocabulary, story);
+        for (int word = 0; word < vocabulary.size(); word++) {
+            if (wordWeights[word] > 0 && (vocabulary.lists(word) & WordLists.STOP) == 0) {
                 add(text.chars(), text.tokens(), vocabulary.firstToken(word), wordWeights[word]);
             }
         }
@@ -83,7 +88,20 @@ public final class ArticleWords {
      * @return the vector, valid until the next call
      */
     public FeatureVector weigh(Page page, String title, Idf idf) {
-        count(page, title).find(idf.table());
+        return weigh(page, title, paragraph -> true, idf);
+    }
+
+    /**
+     * Computes the tf-idf vector of some paragraphs of an article.
+     *
+     * @param page the open article
+     * @param title the article's title, or an empty string
+     * @param story selects the paragraphs to read, by index
+     * @param idf the inverse document frequencies; other words are ignored
+     * @return the vector, valid until the next call
+     */
+    public FeatureVector weigh(Page page, String title, IntPredicate story, Idf idf) {
+        count(page, title, story).find(idf.table());
         double squares = NORM_SMOOTHING;
         for (int i = 0; i < counts.size(); i++) {
             double weight = idf.weight(counts.row(i) - 1);
@@ -99,21 +117,29 @@ public final class ArticleWords {
         return vector;
     }
 
-    private void weighWords(ArticleText text, Vocabulary vocabulary) {
+    private void weighWords(ArticleText text, Vocabulary vocabulary, IntPredicate story) {
         if (wordWeights.length < vocabulary.size()) {
             wordWeights = new float[2 * vocabulary.size()];
         }
         Arrays.fill(wordWeights, 0, vocabulary.size(), 0);
         int position = 0;
-        for (int p = 0; p < text.paragraphs(); p++) {
-            int size = text.endToken(p) - text.firstToken(p);
-            boolean prose = size >= PROSE_TOKENS || (size >= LINE_TOKENS && endsSentence(text, p));
-            float weight = prose ? 1 : size >= LINE_TOKENS ? LINE_WEIGHT : FRAGMENT_WEIGHT;
+        for (int p = 0; p < text.paragraphs() && position < MAX_TOKENS; p++) {
+            if (!story.test(p)) {
+                continue;
+            }
+            float weight = lineWeight(text, p);
             for (int t = text.firstToken(p); t < text.endToken(p) && position < MAX_TOKENS; t++) {
                 wordWeights[vocabulary.at(t)] += weight * HALF_WEIGHT_TOKENS / (HALF_WEIGHT_TOKENS + position);
-                position += prose ? 1 : 0;
+                position += weight == PROSE_WEIGHT ? 1 : 0;
             }
         }
+    }
+
+    /** Returns the weight of a paragraph's words, by its form. */
+    static float lineWeight(ArticleText text, int paragraph) {
+        int size = text.endToken(paragraph) - text.firstToken(paragraph);
+        boolean prose = size >= PROSE_TOKENS || (size >= LINE_TOKENS && endsSentence(text, paragraph));
+        return prose ? PROSE_WEIGHT : size >= LINE_TOKENS ? LINE_WEIGHT : FRAGMENT_WEIGHT;
     }
 
     private static boolean endsSentence(ArticleText text, int paragraph) {

@@ -137,6 +137,15 @@ public final class Page {
     }
 
     /**
+     * {@return the normalized text of a paragraph}
+     *
+     * @param paragraph the paragraph's index
+     */
+    public String paragraphText(int paragraph) {
+        return new String(text.chars(), text.start(paragraph), text.length(paragraph));
+    }
+
+    /**
      * Measures the overlap in content words between each paragraph and the story. An extractor must have read the page
      * first.
      *

@@ -1,5 +1,7 @@
 package org.parasift.features;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.parasift.features.hash.FeatureKeys;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
@@ -90,6 +92,21 @@ public final class Subwords {
                 match(chars, start, tokens.end(t), true, sink);
             }
         }
+    }
+
+    /**
+     * Lists the words of a text that contain an entry. In Chinese and Japanese, each entry is a word.
+     *
+     * @param text the text
+     * @return the folded words in order, once for each of their entries
+     */
+    public List<String> words(String text) {
+        char[] chars = Tokenizer.fold(text).toCharArray();
+        Tokens tokens = new Tokens();
+        Tokenizer.standard().tokenize(chars, 0, Tokenizer.normalize(chars, 0, chars.length), tokens);
+        List<String> words = new ArrayList<>();
+        split(chars, tokens, 0, tokens.size(), (row, start, end) -> words.add(new String(chars, start, end - start)));
+        return words;
     }
 
     /** Returns whether tokens of a kind belong to a script that is written without spaces. */

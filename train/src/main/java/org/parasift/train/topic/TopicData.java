@@ -40,6 +40,12 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     /** The development set, relative to the data folder. It is never trained on. */
     public static final String DEVELOPMENT = "topics/topics-dev.jsonl.xz";
 
+    /** The training articles in other languages, relative to the data folder. */
+    public static final String MULTILINGUAL_POOL = "topics/multi-pool.jsonl.xz";
+
+    /** The development set in other languages, relative to the data folder. It is never trained on. */
+    public static final String MULTILINGUAL_DEVELOPMENT = "topics/multi-dev.jsonl.xz";
+
     /** The name of the label file that adds to and overrides the other topic labels. */
     public static final String LABELS = "topics.csv";
 
@@ -69,8 +75,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     }
 
     /**
-     * Reads the labelled articles of {@link #POOL} whose licence permits training, and those of {@code
-     * articles-raw.jsonl.gz}. The articles of {@code articles-dev.csv} are held out for checking the threshold.
+     * Reads the labelled articles of {@link #POOL} whose licence permits training, and those of {@link
+     * #MULTILINGUAL_POOL} and {@code articles-raw.jsonl.gz}. The articles of {@code articles-dev.csv} are held out for checking the threshold.
      *
      * @param data the data folder
      * @param labels the folder with {@link #LABELS} and {@code subjects.csv}
@@ -101,6 +107,12 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
                 add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), ALLSIDES_WEIGHT);
             }
         });
+        if (Files.exists(data.resolve(MULTILINGUAL_POOL))) {
+            read(data.resolve(MULTILINGUAL_POOL), hashes, json -> {
+                String own = unused.remove(json.path("id").asText());
+                add(articles, json, own != null ? own : "", 1);
+            });
+        }
         if (Files.exists(labels.resolve(BRIEFS))) {
             read(
                     labels.resolve(BRIEFS),
@@ -124,12 +136,25 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
      * @throws IOException if the file cannot be read
      */
     public static TopicData development(Path data) throws IOException {
+        return labelled(data.resolve(DEVELOPMENT));
+    }
+
+    /**
+     * Reads {@link #MULTILINGUAL_DEVELOPMENT}.
+     *
+     * @param data the data folder
+     * @return the development set in other languages
+     * @throws InputException if the file is malformed
+     * @throws IOException if the file cannot be read
+     */
+    public static TopicData multilingualDevelopment(Path data) throws IOException {
+        return labelled(data.resolve(MULTILINGUAL_DEVELOPMENT));
+    }
+
+    private static TopicData labelled(Path file) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
         List<TopicArticle> articles = new ArrayList<>();
-        read(
-                data.resolve(DEVELOPMENT),
-                hashes,
-                json -> add(articles, json, json.path("topic").asText(""), 1));
+        read(file, hashes, json -> add(articles, json, json.path("topic").asText(""), 1));
         return new TopicData(articles, hashes);
     }
 
@@ -161,6 +186,7 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         if (label == null) {
             return;
         }
+        String language = json.path("language").asText("");
         articles.add(new TopicArticle(
                 json.path("id").asText(),
                 json.path("site").asText(""),
@@ -168,7 +194,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
                 json.path("title").asText(""),
                 json.path("text").asText(),
                 label,
-                weight));
+                weight,
+                language.equals("en") ? "" : language));
     }
 
     private static void read(Path file, Map<String, String> hashes, Consumer<JsonNode> records) throws IOException {

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The labelled topic of an article. */
 public enum TopicLabel {
-    /** Relations between states, armed conflict, or a struggle for national power reported as world news. */
+    /** On-topic. For the built-in model: relations between states, armed conflict, or a struggle for national power. */
     GEOPOLITICS,
     /** A domestic story with a foreign side, a disaster reported as world news, or a doubtful case. */
     BORDERLINE,

@@ -27,11 +27,21 @@ final class WordGroups {
     private final Map<Long, Integer> groups = new HashMap<>();
     private final Set<Long> countries = new HashSet<>();
 
-    WordGroups() {
+    /** Returns the groups for geopolitics. */
+    static WordGroups builtIn() {
+        return new WordGroups(resource());
+    }
+
+    /** Returns no groups, for other topics. */
+    static WordGroups none() {
+        return new WordGroups("");
+    }
+
+    private WordGroups(String lines) {
         Page page = new Page();
         ArticleWords extractor = new ArticleWords();
         String group = "";
-        for (String line : resource().lines().toList()) {
+        for (String line : lines.lines().toList()) {
             if (line.startsWith("[")) {
                 group = line;
                 if (!group.equals(COUNTRIES)) {

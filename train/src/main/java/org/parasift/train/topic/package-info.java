@@ -1,7 +1,8 @@
 /**
  * Trains the {@link org.parasift.classify.TopicModel}, which separates geopolitics from other news. Start with
  * {@link org.parasift.train.topic.TopicTraining}. {@link org.parasift.train.topic.TopicData} joins articles with their
- * labels, and {@code WordGroups} lists the words that share a weight.
+ * labels. {@code WordTraining} fits the word model, in which the words of {@code WordGroups} share a weight, and
+ * {@code SubwordTraining} fits the multilingual model over {@code Concepts}.
  */
 @NullMarked
 package org.parasift.train.topic;

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
+import org.parasift.features.VectorTable;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.fit.TooFewRowsException;
 
@@ -42,20 +43,42 @@ class TopicTrainingTest {
 
     @Test
     void aTextWithoutEvidenceIsUncertainWhateverTheClassBalance() {
-        assertThat(probability("Nothing here was ever seen in training.")).isEqualTo(0.5);
+        assertThat(probability("1 2 3")).isEqualTo(0.5);
         assertThat(topic(MODEL, "Nothing here was ever seen in training.").status())
                 .isEqualTo(Topic.Status.REVIEW);
     }
 
     @Test
-    void borderlineArticlesAreUncertain() {
-        assertThat(probability("An earthquake shook it.")).isBetween(0.49, 0.51);
+    void borderlineArticlesLeanTowardsBeingKept() {
+        assertThat(probability("An earthquake shook it.")).isBetween(0.55, 0.8);
     }
 
     @Test
     void unseenWordsInheritTheWeightOfTheirGroup() {
         assertThat(probability("Insurgents and separatists backed the junta.")).isGreaterThan(0.6);
         assertThat(probability("The bowler took a wicket in that innings.")).isLessThan(0.4);
+    }
+
+    @Test
+    void ownTopicGeneralizesToOtherWordsAndLanguages() {
+        TopicModel model = TopicTraining.fit("conflict", articles(), VectorTable.builtIn(), 1);
+        assertThat(model.name()).isEqualTo("conflict");
+        assertThat(topic(model, "Guerrillas ignored a truce.").probability().orElseThrow())
+                .isGreaterThan(0.6);
+        assertThat(topic(model, "Les rebelles et la milice ont rompu la trêve.")
+                        .probability()
+                        .orElseThrow())
+                .isGreaterThan(0.6);
+        assertThat(topic(model, SPORT).status()).isEqualTo(Topic.Status.OFF_TOPIC);
+    }
+
+    @Test
+    void ownTopicCanUseACustomTable() {
+        VectorTable table = VectorTable.of(
+                List.of("rebels", "zorks", "striker"),
+                List.of(new float[] {2, 0}, new float[] {2, 0}, new float[] {0, 2}));
+        TopicModel model = TopicTraining.fit("conflict", articles(), table, 1);
+        assertThat(topic(model, "Zorks").probability().orElseThrow()).isGreaterThan(0.7);
     }
 
     @Test

@@ -39,8 +39,9 @@ class VectorModelTest {
     }
 
     @Test
-    void modelNamesTheBuiltInTable() throws IOException {
-        for (VectorTable table : List.of(VectorTable.builtIn())) {
+    void modelNamesTheBuiltInTableAndStoresACustomOne() throws IOException {
+        VectorTable custom = VectorTable.of(List.of("war"), List.of(new float[] {1, 2}));
+        for (VectorTable table : List.of(VectorTable.builtIn(), custom)) {
             Model model = Model.linear(
                     recipe(table), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 1});
             ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -1,0 +1,56 @@
+package org.parasift.classify;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * The multilingual part of a {@link TopicModel}.
+ *
+ * @param wordLanguage the language in which the word model also applies
+ * @param margins the other supported languages, each with a number that is added to the log-odds
+ */
+record SubwordModel(SubwordWeights weights, String wordLanguage, SortedMap<String, Double> margins) {
+    SubwordModel {
+        margins = Collections.unmodifiableSortedMap(new TreeMap<>(margins));
+        for (double margin : margins.values()) {
+            if (!Double.isFinite(margin)) {
+                throw new IllegalArgumentException("language margin " + margin + " (expected a finite number)");
+            }
+        }
+    }
+
+    boolean supports(String language) {
+        return usesWords(language) || margins.containsKey(language);
+    }
+
+    boolean usesWords(String language) {
+        return language.equals(wordLanguage);
+    }
+
+    double margin(String language) {
+        return margins.getOrDefault(language, 0.0);
+    }
+
+    void write(ModelWriter to) throws IOException {
+        weights.write(to);
+        to.writeText(wordLanguage);
+        to.writeInt(margins.size());
+        for (Map.Entry<String, Double> entry : margins.entrySet()) {
+            to.writeText(entry.getKey());
+            to.writeDouble(entry.getValue());
+        }
+    }
+
+    static SubwordModel read(ModelReader from) {
+        SubwordWeights weights = SubwordWeights.read(from);
+        String wordLanguage = from.readText("topic language");
+        SortedMap<String, Double> margins = new TreeMap<>();
+        for (int left = from.readCount(12, "topic languages"); left > 0; left--) {
+            margins.put(from.readText("topic language"), from.readDouble("language margin"));
+        }
+        return new SubwordModel(weights, wordLanguage, margins);
+    }
+}

@@ -1,0 +1,98 @@
+package org.parasift.train.topic;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import org.parasift.features.VectorTable;
+
+/**
+ * Describes each subword of the built-in table by the English words with the most similar vectors, so that "Krieg" and "战争"
+ * both count as "war". A linear model over these concepts can give neighbouring words different weights, which one over the
+ * vectors cannot. Subwords without a close English word count little, so it also depends less on the language.
+ */
+final class Concepts {
+    /** For tables without concepts. */
+    static final Concepts NONE = new Concepts(0, 0, new char[0], new float[0]);
+
+    private static final String RESOURCE = "META-INF/parasift/vectors/" + VectorTable.BUILT_IN + "-concepts.bin";
+
+    /** Concepts are weighted by this power of their cosine, which favours the nearest. */
+    private static final int SHARPNESS = 6;
+
+    /** Concepts with less than this fraction of the nearest one's weight are dropped. */
+    private static final double MIN_WEIGHT = 0.15;
+
+    private static final class Holder {
+        static final Concepts BUILT_IN = read();
+    }
+
+    private final int size;
+    private final int perRow;
+    private final char[] concepts;
+    private final float[] weights;
+
+    private Concepts(int size, int perRow, char[] concepts, float[] weights) {
+        this.size = size;
+        this.perRow = perRow;
+        this.concepts = concepts;
+        this.weights = weights;
+    }
+
+    static Concepts of(VectorTable table) {
+        return table.isBuiltIn() ? Holder.BUILT_IN : NONE;
+    }
+
+    /** Returns the number of concepts. */
+    int size() {
+        return size;
+    }
+
+    /** Returns the number of concepts of each subword. */
+    int perRow() {
+        return perRow;
+    }
+
+    int concept(int row, int rank) {
+        return concepts[row * perRow + rank];
+    }
+
+    /** Returns a concept's weight. The weights of a row have the squared cosine of the nearest concept as their length. */
+    float weight(int row, int rank) {
+        return weights[row * perRow + rank];
+    }
+
+    /** Reads the two counts, the concepts of all rows as 16-bit numbers, and their cosines as bytes; nearest first. */
+    private static Concepts read() {
+        ByteBuffer in;
+        try (InputStream stream = VectorTable.class.getClassLoader().getResourceAsStream(RESOURCE)) {
+            in = ByteBuffer.wrap(Objects.requireNonNull(stream, RESOURCE).readAllBytes());
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading " + RESOURCE, e);
+        }
+        int size = in.getInt();
+        int perRow = in.getInt();
+        char[] concepts = new char[in.remaining() / 3];
+        in.asCharBuffer().get(concepts);
+        int cosines = in.position() + 2 * concepts.length;
+        double[] powers = new double[256];
+        for (int level = 0; level < powers.length; level++) {
+            powers[level] = StrictMath.pow(level / 255.0, SHARPNESS);
+        }
+        float[] weights = new float[concepts.length];
+        for (int first = 0; first < weights.length; first += perRow) {
+            int nearest = in.get(cosines + first) & 0xFF;
+            double squares = 0;
+            for (int i = first; i < first + perRow; i++) {
+                double power = powers[in.get(cosines + i) & 0xFF];
+                weights[i] = power < MIN_WEIGHT * powers[nearest] ? 0 : (float) power;
+                squares += (double) weights[i] * weights[i];
+            }
+            for (int i = first; i < first + perRow && squares > 0; i++) {
+                weights[i] = (float) (weights[i] / Math.sqrt(squares) * nearest * nearest / (255 * 255));
+            }
+        }
+        return new Concepts(size, perRow, concepts, weights);
+    }
+}

@@ -1,0 +1,121 @@
+package org.parasift.train.topic;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.classify.SubwordWeights;
+import org.parasift.features.ArticleSubwords;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Lexicon;
+import org.parasift.features.VectorTable;
+
+/**
+ * Fits logistic regression on the pretrained vectors of an article's subwords, and folds it into {@link SubwordWeights}. The
+ * columns are the dimensions of the vectors, followed by the {@link Concepts}.
+ */
+final class SubwordTraining {
+    /** The concepts of a subword are scaled by this power of its vector's length. */
+    private static final double LENGTH_POWER = 0.75;
+
+    private final VectorTable table;
+    private final Concepts concepts;
+    private final float denseScale;
+    private final double cost;
+    private final int dimensions;
+
+    /** The factor of each subword's concepts. */
+    private final float[] conceptScales;
+
+    /** The length of each subword's feature vector. */
+    private final float[] lengths;
+
+    private final ArticleSubwords subwords = new ArticleSubwords();
+
+    private SubwordTraining(VectorTable table, float denseScale, double cost) {
+        this.table = table;
+        this.concepts = Concepts.of(table);
+        this.denseScale = denseScale;
+        this.cost = cost;
+        this.dimensions = table.dimensions();
+        this.conceptScales = new float[table.size()];
+        this.lengths = new float[table.size()];
+        float[] vector = new float[dimensions];
+        for (int row = 0; row < table.size(); row++) {
+            double length = Math.sqrt(Lexicon.dot(read(row, vector), vector));
+            conceptScales[row] = (float) StrictMath.pow(length, LENGTH_POWER);
+            double squares = length * length * denseScale * denseScale;
+            for (int rank = 0; rank < concepts.perRow(); rank++) {
+                double value = conceptScales[row] * concepts.weight(row, rank);
+                squares += value * value;
+            }
+            lengths[row] = (float) Math.sqrt(squares);
+        }
+    }
+
+    /** Relies on the concepts, which are more precise if there are enough articles to learn their weights. */
+    static SubwordTraining forLargeData(VectorTable table) {
+        return new SubwordTraining(table, 0, 3);
+    }
+
+    /** Relies on the vectors, which generalize further from each article. */
+    static SubwordTraining forSmallData(VectorTable table) {
+        return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 10);
+    }
+
+    SubwordWeights fit(List<TopicArticle> articles, long seed) {
+        TopicRegression regression = new TopicRegression(dimensions + concepts.size());
+        float[] sums = new float[dimensions + concepts.size()];
+        regression.add(
+                articles, (page, title) -> row(subwords.count(page, title, paragraph -> true, table.subwords()), sums));
+        return fold(regression.fit(cost, seed));
+    }
+
+    private TopicRegression.Row row(FeatureVector counts, float[] sums) {
+        Arrays.fill(sums, 0);
+        double squares = 0;
+        for (int i = 0; i < counts.size(); i++) {
+            int row = (int) counts.key(i);
+            float value = (float) Math.sqrt(counts.value(i));
+            table.add(row, denseScale * value, sums, 0);
+            for (int rank = 0; rank < concepts.perRow(); rank++) {
+                sums[dimensions + concepts.concept(row, rank)] +=
+                        value * conceptScales[row] * concepts.weight(row, rank);
+            }
+            squares += (double) counts.value(i) * lengths[row] * lengths[row];
+        }
+        int[] columns = IntStream.range(0, sums.length)
+                .filter(column -> sums[column] != 0)
+                .toArray();
+        float[] values = new float[columns.length];
+        double norm = SubwordWeights.norm(squares);
+        for (int i = 0; i < columns.length; i++) {
+            values[i] = (float) (sums[columns[i]] / norm);
+        }
+        return new TopicRegression.Row(columns, values);
+    }
+
+    private SubwordWeights fold(double[] fitted) {
+        float[] direction = new float[dimensions];
+        for (int d = 0; d < dimensions; d++) {
+            direction[d] = (float) (denseScale * fitted[d]);
+        }
+        float[] vector = new float[dimensions];
+        float[] weights = new float[table.size()];
+        for (int row = 0; row < weights.length; row++) {
+            double weight = Lexicon.dot(read(row, vector), direction);
+            for (int rank = 0; rank < concepts.perRow(); rank++) {
+                weight += fitted[dimensions + concepts.concept(row, rank)]
+                        * conceptScales[row]
+                        * concepts.weight(row, rank);
+            }
+            weights[row] = (float) weight;
+        }
+        return SubwordWeights.of(table, lengths, weights);
+    }
+
+    private float[] read(int row, float[] vector) {
+        Arrays.fill(vector, 0);
+        table.add(row, 1, vector, 0);
+        return vector;
+    }
+}

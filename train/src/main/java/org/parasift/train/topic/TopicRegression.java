@@ -1,0 +1,73 @@
+package org.parasift.train.topic;
+
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.parasift.features.Page;
+import org.parasift.text.MarkdownText;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.Tokenizer;
+import org.parasift.train.fit.TwoClassRegression;
+
+/** Turns labelled articles into the rows of a logistic regression, and solves it. */
+final class TopicRegression {
+    /** A borderline article is a row of each class, with these weights. It should be kept, but not confidently. */
+    private static final double BORDERLINE_ON_TOPIC = 0.4;
+
+    private static final double BORDERLINE_OFF_TOPIC = 0.1;
+
+    /** Each article is also a row of its first words without the title, with this weight. */
+    private static final double LEAD_WEIGHT = 0.15;
+
+    private static final int LEAD_WORDS = 50;
+    private static final Pattern WORD = Pattern.compile("\\S+");
+
+    @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
+    record Row(int[] columns, float[] values) {}
+
+    private final TwoClassRegression regression;
+
+    TopicRegression(int columns) {
+        regression = new TwoClassRegression(columns);
+    }
+
+    /** Adds articles, given a function from an open article and its title to its features. */
+    void add(List<TopicArticle> articles, BiFunction<Page, String, Row> features) {
+        Page page = new Page();
+        for (TopicArticle article : articles) {
+            add(features.apply(open(article.text(), page), article.title()), article.label(), article.weight());
+            add(features.apply(open(lead(article.text()), page), ""), article.label(), article.weight() * LEAD_WEIGHT);
+        }
+    }
+
+    /** Returns one weight per column. */
+    double[] fit(double cost, long seed) {
+        return regression.fit(cost, seed);
+    }
+
+    static Page open(String text, Page page) {
+        page.open(MarkdownText.plain(ParagraphSplitter.split("", text)), Tokenizer.standard());
+        return page;
+    }
+
+    /** Returns the first words of a text. */
+    static String lead(String text) {
+        Matcher word = WORD.matcher(text);
+        for (int i = 0; i < LEAD_WORDS; i++) {
+            if (!word.find()) {
+                return text;
+            }
+        }
+        return text.substring(0, word.end());
+    }
+
+    private void add(Row row, TopicLabel label, double weight) {
+        if (label == TopicLabel.BORDERLINE) {
+            regression.add(row.columns, row.values, true, weight * BORDERLINE_ON_TOPIC);
+            regression.add(row.columns, row.values, false, weight * BORDERLINE_OFF_TOPIC);
+        } else {
+            regression.add(row.columns, row.values, label == TopicLabel.GEOPOLITICS, weight);
+        }
+    }
+}

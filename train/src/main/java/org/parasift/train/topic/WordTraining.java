@@ -1,0 +1,91 @@
+package org.parasift.train.topic;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.parasift.classify.TopicModel;
+import org.parasift.features.ArticleWords;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Idf;
+import org.parasift.features.Page;
+
+/** Fits the word model: logistic regression on {@link ArticleWords}, without an intercept. */
+final class WordTraining {
+    private static final double COST = 6;
+
+    /** The idf of a typical word, by which all are divided. */
+    private static final double TYPICAL_IDF = 8;
+
+    /** Scales the idf of country names, which otherwise make all news from an unseen country look like geopolitics. */
+    private static final double COUNTRY_SCALE = 0.6;
+
+    /** The fraction of a word's value that also counts for its group. */
+    private static final float GROUP_SCALE = 0.4f;
+
+    private final WordGroups groups;
+    private final int minDocumentFrequency;
+    private final ArticleWords words = new ArticleWords();
+
+    WordTraining(WordGroups groups, int minDocumentFrequency) {
+        this.groups = groups;
+        this.minDocumentFrequency = minDocumentFrequency;
+    }
+
+    /** Returns a model with both thresholds at 0.5. */
+    TopicModel fit(List<TopicArticle> articles, long seed) {
+        Idf idf = idf(articles);
+        if (idf.size() == 0) {
+            return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
+        }
+        TopicRegression regression = new TopicRegression(idf.size() + groups.size());
+        int[] groupOf = IntStream.range(0, idf.size())
+                .map(i -> groups.groupOf(idf.key(i)))
+                .toArray();
+        regression.add(articles, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf));
+        double[] fitted = regression.fit(COST, seed);
+        long[] keys = IntStream.range(0, idf.size()).mapToLong(idf::key).toArray();
+        // Folding the group weights into the word weights keeps the groups out of the model file.
+        double[] weights = IntStream.range(0, idf.size())
+                .mapToDouble(i -> fitted[i] + (groupOf[i] < 0 ? 0 : GROUP_SCALE * fitted[idf.size() + groupOf[i]]))
+                .toArray();
+        return TopicModel.of(0, keys, weights, idf, 0.5, 0.5);
+    }
+
+    /** Computes the square root of the idf, for words that are frequent enough or belong to a group. */
+    private Idf idf(List<TopicArticle> articles) {
+        Page page = new Page();
+        Map<Long, Integer> frequency = new HashMap<>();
+        for (TopicArticle article : articles) {
+            FeatureVector counts = words.count(TopicRegression.open(article.text(), page), article.title());
+            for (int i = 0; i < counts.size(); i++) {
+                frequency.merge(counts.key(i), 1, Integer::sum);
+            }
+        }
+        groups.keys().forEach(key -> frequency.merge(key, minDocumentFrequency, Math::max));
+        frequency.values().removeIf(documents -> documents < minDocumentFrequency);
+        long[] keys = frequency.keySet().stream().mapToLong(Long::longValue).toArray();
+        float[] weights = new float[keys.length];
+        for (int i = 0; i < keys.length; i++) {
+            double idf = StrictMath.log1p((double) articles.size() / frequency.getOrDefault(keys[i], 1));
+            weights[i] = (float) (Math.sqrt(idf / TYPICAL_IDF) * (groups.isCountry(keys[i]) ? COUNTRY_SCALE : 1));
+        }
+        return Idf.of(keys, weights);
+    }
+
+    /** Returns a row with one column per word, followed by one per group. */
+    private TopicRegression.Row row(FeatureVector vector, Idf idf, int[] groupOf) {
+        vector.find(idf.table());
+        int[] columns = new int[vector.size() + groups.size()];
+        float[] values = new float[columns.length];
+        Arrays.setAll(columns, i -> i < vector.size() ? vector.row(i) - 1 : idf.size() + i - vector.size());
+        for (int i = 0; i < vector.size(); i++) {
+            values[i] = vector.value(i);
+            if (groupOf[columns[i]] >= 0) {
+                values[vector.size() + groupOf[columns[i]]] += GROUP_SCALE * values[i];
+            }
+        }
+        return new TopicRegression.Row(columns, values);
+    }
+}
