@@ -192,7 +192,9 @@ public final class LabelApi implements AutoCloseable {
                     row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
             return answer;
         }
-        Suggestions suggestions = suggestions(number);
+        Suggestions suggestions = new Suggestions(
+                rows.get(0).configure(training.lesson().classifier()),
+                rows.get(0).article());
         answer.put("offTopic", suggestions.isOffTopic()).put("notice", suggestions.notice());
         for (Example row : rows) {
             ObjectNode paragraph = paragraphs.addObject().put("text", row.text());
@@ -200,13 +202,6 @@ public final class LabelApi implements AutoCloseable {
             given(paragraph, row);
         }
         return answer;
-    }
-
-    private Suggestions suggestions(int number) {
-        Example first = labelling.rows(number).get(0);
-        return new Suggestions(
-                first.configure(training.lesson().classifier()).withTitle(() -> labelling.title(number)),
-                first.article());
     }
 
     private static void given(ObjectNode paragraph, Example row) {

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.io.internal.write.Csv;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
@@ -37,8 +38,8 @@ public final class LabelFile {
     private static final List<String> COLUMNS =
             List.of("article", "paragraph", "label", "kind", "sure", "site", "text");
 
-    /** Written only if a label is an accepted suggestion. */
-    private static final String ACCEPTED = "accepted_suggestion";
+    /** Written only if a row has a value. */
+    private static final List<String> OPTIONAL_COLUMNS = List.of("title", "accepted_suggestion");
 
     private static final int MAX_HEADER = 4096;
 
@@ -72,7 +73,7 @@ public final class LabelFile {
                 .replaceAll("[\uFEFF\"]", "")
                 .split("[,;\t|]", -1)));
         COLUMNS.forEach(others::remove);
-        others.remove(ACCEPTED);
+        OPTIONAL_COLUMNS.forEach(others::remove);
         if (!others.isEmpty()) {
             throw new InputException(
                     path.toString(),
@@ -98,24 +99,34 @@ public final class LabelFile {
         }
         Map<String, List<Example>> next = new LinkedHashMap<>(rows);
         articles.forEach(own -> next.put(own.get(0).article().id(), List.copyOf(own)));
-        List<Example> all = next.values().stream().flatMap(List::stream).toList();
-        List<String> header = new ArrayList<>(COLUMNS);
-        if (all.stream().anyMatch(row -> row.metadata().accepted())) {
-            header.add(ACCEPTED);
-        }
-        StringBuilder text = new StringBuilder(Csv.line(header.toArray()));
-        all.forEach(row -> text.append(Csv.line(Arrays.copyOf(cells(row), header.size()))));
+        List<List<String>> table = new ArrayList<>();
+        table.add(Stream.concat(COLUMNS.stream(), OPTIONAL_COLUMNS.stream()).toList());
+        next.values().forEach(own -> own.forEach(row -> table.add(cells(row))));
+        List<Integer> used = IntStream.range(0, table.get(0).size())
+                .filter(c -> c < COLUMNS.size()
+                        || table.stream().skip(1).anyMatch(row -> !row.get(c).isEmpty()))
+                .boxed()
+                .toList();
+        StringBuilder text = new StringBuilder();
+        table.forEach(row -> text.append(Csv.line(used.stream().map(row::get).toArray())));
         AtomicFile.writeToDisk(path, out -> out.write(text.toString().getBytes(StandardCharsets.UTF_8)));
         state = state();
         rows.putAll(next);
     }
 
-    private static Object[] cells(Example row) {
+    private static List<String> cells(Example row) {
         String sure = row.label().isEmpty() ? "" : row.sure().name().toLowerCase(Locale.ROOT);
         String accepted = row.metadata().accepted() ? "yes" : "";
-        return new Object[] {
-            row.article().id(), row.paragraph(), row.label(), row.kind(), sure, row.site(), row.text(), accepted
-        };
+        return List.of(
+                row.article().id(),
+                Integer.toString(row.paragraph()),
+                row.label(),
+                row.kind(),
+                sure,
+                row.site(),
+                row.text(),
+                row.metadata().title(),
+                accepted);
     }
 
     /** Returns the file's name and SHA-256, or an empty map if it does not exist. */

@@ -35,7 +35,6 @@ public final class Labelling {
     private final LabelFile file;
     private final List<List<Example>> articles = new ArrayList<>();
     private final Map<String, Integer> numbers = new HashMap<>();
-    private final Map<String, String> titles = new HashMap<>();
     private final Deque<Step> steps = new ArrayDeque<>();
     private final int replaced;
 
@@ -53,9 +52,14 @@ public final class Labelling {
                 add(unlabelled(source));
             } else if (!texts(articles.get(known)).equals(texts(unlabelled(source)))) {
                 others++;
-                continue;
+            } else if (title(known).isEmpty()) { // older label files have no titles
+                articles.set(
+                        known,
+                        articles.get(known).stream()
+                                .map(row -> row.with(new Example.Metadata(
+                                        source.title, "", row.metadata().accepted())))
+                                .toList());
             }
-            titles.put(source.article.id(), source.title);
         }
         this.replaced = others;
     }
@@ -67,7 +71,15 @@ public final class Labelling {
 
     private static List<Example> unlabelled(Source source) {
         return source.article.paragraphs().stream()
-                .map(paragraph -> new Example(source.article, paragraph.index(), "", "", Sure.NO, source.site, 0))
+                .map(paragraph -> new Example(
+                        source.article,
+                        paragraph.index(),
+                        "",
+                        "",
+                        Sure.NO,
+                        source.site,
+                        0,
+                        new Example.Metadata(source.title, "")))
                 .toList();
     }
 
@@ -95,9 +107,9 @@ public final class Labelling {
         return articles.get(article);
     }
 
-    /** Returns the title from the input, or an empty string. The label file does not store titles. */
+    /** Returns the title, or an empty string. */
     synchronized String title(int article) {
-        return titles.getOrDefault(articles.get(article).get(0).article().id(), "");
+        return articles.get(article).get(0).metadata().title();
     }
 
     /** Returns whether every paragraph of an article has a label. */

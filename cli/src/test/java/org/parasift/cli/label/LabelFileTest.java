@@ -61,6 +61,19 @@ class LabelFileTest {
     }
 
     @Test
+    void titlesAreSavedBecauseTheTopicFilterReadsThem() throws IOException {
+        open().label(0, 0, "on-topic", "", Sure.YES);
+        Path file = folder.resolve("site.csv");
+        assertThat(file).content().doesNotContain("title");
+        new Labelling(LabelFile.open(file), List.of(new Labelling.Source(TALKS, "", "Border, talks")))
+                .label(0, 2, "spam", "", Sure.YES);
+        assertThat(CorpusReader.read(file, CsvColumns.USUAL, false).examples())
+                .extracting(row -> row.metadata().title())
+                .containsOnly("Border, talks");
+        assertThat(open().title(0)).isEqualTo("Border, talks");
+    }
+
+    @Test
     void trainingReadsTheSavedLabels() throws IOException {
         Labelling labelling = open();
         labelling.finish(0, 0, List.of("on-topic", "on-topic", "spam"));
