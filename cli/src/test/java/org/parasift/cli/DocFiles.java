@@ -56,8 +56,10 @@ final class DocFiles {
         for (String name : List.of("articles", "test", "fresh", "labelled", "anna", "ben")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, true, 12));
         }
-        Path labelled = here.resolve("labelled.csv"); // label refuses a file with other columns
-        Files.writeString(labelled, Files.readString(labelled).replaceAll("(?m)^((?:[^,]*,){3})(?:[^,]*,){3}", "$1"));
+        for (String name : List.of("labelled.csv", "test.csv")) { // label refuses a file with other columns
+            Path file = here.resolve(name);
+            Files.writeString(file, Files.readString(file).replaceAll("(?m)^((?:[^,]*,){3})(?:[^,]*,){3}", "$1"));
+        }
         Files.copy(here.resolve("anna.csv"), here.resolve("ben.csv"), StandardCopyOption.REPLACE_EXISTING);
         for (String name : List.of("topics", "texts", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(here.resolve(name + ".csv"), table(random, false, 12));
@@ -69,6 +71,7 @@ final class DocFiles {
             scraped.append("https://news.example/%s,%s,\"%s\"\n".formatted(i, story.get(0), String.join("\n", story)));
         }
         Files.writeString(here.resolve("scraped.csv"), scraped);
+        Files.writeString(here.resolve("keep-ids.txt"), "scraped:1\n");
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));
         Path configs = Files.createDirectories(here.resolve("train/configs"));

@@ -37,7 +37,7 @@ final class TopicSection {
 
     private final long[] bins = new long[BINS];
 
-    /** The off-topic articles in each bin that were kept anyway. */
+    /** The articles in each bin that options keep at any threshold. */
     private final long[] exempt = new long[BINS];
 
     private final Listing dropped = new Listing(MAX_DROPPED, -1);
@@ -91,7 +91,7 @@ final class TopicSection {
         bins[bin]++;
         if (article.isDropped()) {
             dropped.add(article, probability);
-        } else if (topic.status() == Topic.Status.OFF_TOPIC) {
+        } else if (article.cleaned().isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
             exempt[bin]++;
         } else if (topic.status() == Topic.Status.REVIEW) {
             review.add(article, probability);

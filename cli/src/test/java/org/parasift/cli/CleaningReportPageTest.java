@@ -1,0 +1,205 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.Samples.FOOTBALL;
+import static org.parasift.cli.Samples.TALKS;
+import static org.parasift.cli.Samples.TEASER;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.parasift.io.internal.write.Csv;
+
+/** Tests the report of {@code clean}, including its controls in a real browser. */
+class CleaningReportPageTest {
+    private static final String MARKUP = "</script><img src=x onerror=\"document.title='x'\"> {{title}}";
+    private static final String ODD_ID = "#1 é+%20 \u202E\"><b>中\r\n😀";
+    private static final String SHOWN = "document.querySelectorAll('#dropped li:not([hidden])').length";
+
+    @TempDir
+    Path root;
+
+    @Test
+    void tickedArticlesComeBackWithTheCommandShown() throws IOException, InterruptedException {
+        StringBuilder table = new StringBuilder("id,title,site,text\n");
+        table.append(Csv.line("talks", "Prisoner swap", "news.example", TALKS + "\n" + TEASER));
+        table.append(
+                Csv.line(ODD_ID, "Derby football match " + MARKUP, MARKUP, FOOTBALL + "\nDerby fans sang.\n" + TEASER));
+        for (int i = 0; i < 30; i++) {
+            table.append(Csv.line("m" + i, "Football " + "x".repeat(300), "sport.example", FOOTBALL + "\n" + TEASER));
+        }
+        clean(table.toString());
+        Path ids = root.resolve("keep-ids.txt");
+        String command;
+        try (Browser browser = open()) {
+            assertThat(browser.value(SHOWN)).isEqualTo("20");
+            browser.click("#dropped .more");
+            assertThat(browser.value(SHOWN)).isEqualTo("31");
+            assertThat(browser.value("document.querySelectorAll('main img, main script').length"))
+                    .isEqualTo("0");
+            for (int width : List.of(1200, 320)) {
+                browser.size(width, 740);
+                assertThat(browser.value("document.documentElement.scrollWidth - document.documentElement.clientWidth"))
+                        .isEqualTo("0");
+            }
+            browser.click("#dropped .all");
+            assertThat(browser.value("document.getElementById('ticked').textContent"))
+                    .isEqualTo("31 ticked");
+            browser.click("#clear");
+            assertThat(browser.value("document.querySelector('#rescue .save').disabled"))
+                    .isEqualTo("true");
+
+            browser.click("#dropped input[value=m7]");
+            browser.click("#dropped [type=search]");
+            browser.type("DÉRBY match");
+            assertThat(browser.value(SHOWN)).isEqualTo("1");
+            assertThat(browser.value("document.querySelector('#dropped li:not([hidden]) b').textContent"))
+                    .endsWith(MARKUP);
+            browser.click("#dropped li:not([hidden]) b");
+            browser.download("#selection .save", ids);
+            command = browser.value("document.getElementById('command').textContent");
+            assertThat(browser.value("performance.getEntriesByType('resource').length"))
+                    .isEqualTo("0");
+            assertThat(browser.complaints()).isEmpty();
+        }
+        assertThat(Files.readString(ids)).isEqualTo("m7\n" + ODD_ID.replace("\r\n", " ") + "\n");
+        assertThat(command).startsWith("parasift clean ").endsWith(" --keep-ids keep-ids.txt");
+        String[] words = command.replace("parasift clean", "clean")
+                .replace("keep-ids.txt", ids.toString())
+                .split(" ", -1);
+        Run again = Run.in(root, "", (Object[]) words);
+        assertThat(again.code()).as(again.err()).isZero();
+        String cleaned = Files.readString(root.resolve("out.csv"));
+        assertThat(cleaned).contains("Derby fans sang.").doesNotContain(TEASER);
+        assertThat(matches(cleaned, "(The striker)")).hasSize(2);
+    }
+
+    @Test
+    void selectingAThresholdUpdatesTheChartAndTheCommand() throws IOException, InterruptedException {
+        clean(Samples.csv(), "--topic-threshold=0.123");
+        String options = "document.getElementById('options').textContent";
+        try (Browser browser = open()) {
+            assertThat(browser.value(options)).isEqualTo(" --keep-ids keep-ids.txt --topic-threshold 0.123");
+            browser.click("[name=threshold][value='0.5']");
+            assertThat(browser.value(options)).isEqualTo(" --topic-threshold 0.5");
+            assertThat(browser.value("document.getElementById('marker').getAttribute('x')"))
+                    .isEqualTo("50%");
+            assertThat(browser.value("document.getElementById('command').textContent"))
+                    .containsOnlyOnce("--topic-threshold");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    void thresholdTableAgreesWithRunsAtThoseThresholds() throws IOException {
+        List<String> sentences = (TALKS + "\n" + FOOTBALL).lines().toList();
+        StringBuilder table = new StringBuilder("text\n");
+        for (int subset = 1; subset < 1 << sentences.size(); subset++) {
+            List<String> story = new ArrayList<>();
+            for (int i = 0; i < sentences.size(); i++) {
+                if ((subset >> i & 1) == 1) {
+                    story.add(sentences.get(i));
+                }
+            }
+            table.append(Csv.line(String.join("\n", story)));
+        }
+        String page = clean(table.toString());
+        List<String> thresholds = matches(page, "name=\"threshold\" value=\"([^\"]+)");
+        List<String> kept = matches(page, "</label></th><td>(\\d+)");
+        assertThat(kept.stream().distinct()).hasSizeGreaterThan(3);
+        for (int i = 0; i < thresholds.size(); i++) {
+            Run run = Run.in(
+                    root,
+                    table.toString(),
+                    "clean",
+                    "-",
+                    "--from",
+                    "csv",
+                    "--to",
+                    "jsonl",
+                    "--skip-off-topic",
+                    "--topic-threshold",
+                    thresholds.get(i));
+            assertThat(run.out().lines()).as(thresholds.get(i)).hasSize(Integer.parseInt(kept.get(i)));
+        }
+        List<Double> dropped =
+                matches(page.substring(0, page.indexOf("id=\"review\"")), "data-probability=\"([^\"]+)").stream()
+                        .map(Double::valueOf)
+                        .toList();
+        assertThat(dropped).hasSizeGreaterThan(3).isSortedAccordingTo((a, b) -> Double.compare(b, a));
+        assertThat(page).as("ids of a table without an id column").contains("value=\"in%3A56\"");
+    }
+
+    @Test
+    void boilerplateStatisticsDoNotDependOnTheTopicFilter() throws IOException {
+        String removed = "Removed 3 of 12 paragraphs";
+        String frequent = TEASER + "</bdi> <small>× 3";
+        assertThat(clean(Samples.csv()))
+                .contains(removed, frequent, "dropped 1 as off-topic")
+                .containsOnlyOnce("The coach praised");
+        assertThat(clean(Samples.csv(), "--any-topic"))
+                .contains(removed, frequent)
+                .doesNotContain("<script", "Dropped");
+    }
+
+    @Test
+    void pageIsBoundedAndTheSameForAnyThreadCount() throws IOException {
+        StringBuilder table = new StringBuilder("id,title,text\n");
+        for (int i = 0; i < 1100; i++) {
+            table.append(Csv.line(i == 0 ? "x".repeat(100_000) : i, "Football ".repeat(i < 3 ? 1000 : 1), FOOTBALL));
+        }
+        String page = clean(table.toString(), "--threads", "1");
+        assertThat(matches(page, "(<li data-probability)")).hasSize(1000);
+        assertThat(page)
+                .contains("Only the nearest 1,000 are listed")
+                .hasSizeLessThan(800_000)
+                .doesNotContain("x".repeat(400));
+        assertThat(clean(table.toString(), "--threads=3")).isEqualTo(page);
+    }
+
+    @Test
+    void aSecondRoundKeepsTheEarlierIds() throws IOException {
+        Path ids = Files.writeString(root.resolve("keep-ids.txt"), "b\n");
+        assertThat(clean(Samples.csv() + Samples.row("d", FOOTBALL), "--keep-ids", ids))
+                .contains(
+                        "<b>1</b> kept on request",
+                        "<b>1</b> dropped",
+                        "keep-ids.txt<span id=\"options\"> --keep-ids keep-ids-2.txt");
+    }
+
+    @Test
+    void cleaningInPlaceWarnsThatTheInputIsGone() throws IOException {
+        Path in = Files.writeString(root.resolve("in.csv"), Samples.csv());
+        Run.in(root, "", "clean", in, "-o", in, "--report", root.resolve("report.html"));
+        assertThat(root.resolve("report.html")).content().contains("This run replaced its input");
+    }
+
+    private String clean(String table, Object... options) throws IOException {
+        Path in = Files.writeString(root.resolve("in.csv"), table);
+        List<Object> words = new ArrayList<>(
+                List.of("clean", in, "-o", root.resolve("out.csv"), "--report", root.resolve("report.html")));
+        words.addAll(List.of(options));
+        Run run = Run.in(root, "", words.toArray());
+        assertThat(run.code()).as(run.err()).isZero();
+        return Files.readString(root.resolve("report.html"));
+    }
+
+    private Browser open() throws IOException, InterruptedException {
+        Browser browser = Browser.open(root, root.resolve("report.html").toUri().toString(), 360, 740);
+        browser.await("document.readyState === 'complete' && document.getElementById('rescue') !== null");
+        return browser;
+    }
+
+    private static List<String> matches(String text, String regex) {
+        return Pattern.compile(regex)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+    }
+}
