@@ -151,7 +151,7 @@ class OffTopicTest {
                 .doesNotContain(TEASER);
         assertThat(run.err())
                 .contains("--keep-ids: 1 id matched no record: 'zz'")
-                .containsPattern("2 articles off-topic.*: 1 left out, 1 kept;");
+                .containsPattern("2 articles off-topic \\(not about geopolitics\\): 1 left out, 1 kept;");
         assertThat(run.code()).isZero();
     }
 
