@@ -10,14 +10,14 @@ import subprocess
 import sys
 import tempfile
 import time
-from importlib import resources
+from pathlib import Path
 
 import parasift
 
 with open(sys.argv[1], "rb") as file:
     records = [json.loads(line) for line in itertools.islice(file, 3000)]
 texts, titles = [record["text"] for record in records], [record.get("title") for record in records]
-jar = str(resources.files("parasift") / "parasift.jar")
+launcher = str(Path(__file__).resolve().parents[1] / "parasift")
 
 command_line, batch, calls = [], [], []
 with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
@@ -25,7 +25,7 @@ with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
         print(json.dumps({"text": text, "title": title}), file=articles, flush=True)
     for _ in range(3):
         start = time.perf_counter()
-        command = ["java", "-XX:+UseSerialGC", "-jar", jar, "clean", articles.name, "--to=jsonl"]
+        command = [launcher, "clean", articles.name, "--to=jsonl"]
         subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=True)
         command_line.append(time.perf_counter() - start)
         with parasift.Cleaner() as cleaner:

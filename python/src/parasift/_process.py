@@ -19,6 +19,13 @@ from ._errors import JavaNotFoundError, ParasiftError, ProcessError
 _JAR = Path(__file__).with_name("parasift.jar")
 _INSTALL_JAVA = "install Java 17 or newer, or set JAVA_HOME"
 _MAX_LOG_BYTES = 4000
+# As in the launcher: less inlining halves the time spent in the JIT compiler.
+_JIT_OPTIONS = (
+    "-XX:+IgnoreUnrecognizedVMOptions",
+    "-XX:FreqInlineSize=60",
+    "-XX:MaxInlineLevel=6",
+    "-XX:InlineSmallCode=1000",
+)
 
 
 class Process:
@@ -134,7 +141,7 @@ class _Jvm:
             self.popen.wait(timeout=5)
         self._log.seek(max(0, self._log.seek(0, os.SEEK_END) - _MAX_LOG_BYTES))
         log = (self._log.read() + output).decode(errors="replace").strip()
-        if "UnsupportedClassVersionError" in log or "Unrecognized option: -Xlog" in log:
+        if "UnsupportedClassVersionError" in log:
             return JavaNotFoundError(f"{_find_java()} is too old; {_INSTALL_JAVA}")
         code = self.popen.returncode
         if code is None:
@@ -159,7 +166,7 @@ def _java_options() -> list[str]:
     # Java refuses to start with two collectors, and by default warns on standard output.
     has_collector = re.search(r"-XX:\+Use\w+GC\b", " ".join([own, *filter(None, implicit)]))
     logging = ["-Xlog:disable", "-Xlog:all=warning:stderr", "-XX:+DisplayVMOutputToStderr"]
-    return [*([] if has_collector else ["-XX:+UseSerialGC"]), *logging, *own.split()]
+    return [*([] if has_collector else ["-XX:+UseSerialGC"]), *logging, *_JIT_OPTIONS, *own.split()]
 
 
 def _after_fork_in_child() -> None:
