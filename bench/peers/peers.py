@@ -39,7 +39,7 @@ def main() -> None:
     for thread in os.listdir("/proc/self/task"):  # child processes inherit the affinity
         os.sched_setaffinity(int(thread), {max(os.sched_getaffinity(0))})
 
-    limit, seconds = (20, 0) if args.quick else (None, 8)
+    limit, seconds = (20, 0) if args.quick else (None, 5)
     pages, articles = read_jsonl(args.pages)[:limit], read_articles(args.articles, args.labels)[:limit]
     with parasift.Cleaner(any_topic=True) as cleaner:
         cleaned, text_speed = measure(for_articles(cleaner), articles, "text", seconds)
@@ -105,7 +105,7 @@ def measure(
         print(f"running {name} on {field}", file=sys.stderr)
         times: list[float] = []
         # The JIT compiler shares the core, so Java needs longer to reach its final speed.
-        while not times or sum(times) < seconds * (3 if name == OURS else 1):
+        while not times or sum(times) < seconds * (4 if name == OURS else 1):
             start = time.perf_counter()
             outputs[name] = system(records)
             times.append(time.perf_counter() - start)
@@ -203,7 +203,7 @@ def tables(labels: list[Record], grams: list[Record], speeds: list[Record], held
     )
     speed = (
         "One Python process calls every system, pinned to one core together with Parasift's JVM. Each system repeats"
-        " its input for at least 8 s, or 24 s for Parasift, whose JIT compiler shares the core. Speeds are the median"
+        " its input for at least 5 s, or 20 s for Parasift, whose JIT compiler shares the core. Speeds are the median"
         " of the later half of the passes, in MB of input. The first pass includes starting Java and loading models."
     )
     return [

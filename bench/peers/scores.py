@@ -1,5 +1,6 @@
 """Metrics and confidence intervals."""
 
+import functools
 import random
 import re
 from collections import Counter, defaultdict
@@ -23,10 +24,12 @@ def gram_scores(actual: str, extracted: str, forgiven: Iterable[str]) -> tuple[f
     return 2 * hits / (found.total() + wanted.total()), hits / found.total(), hits / wanted.total()
 
 
+@functools.cache
 def _spaced(text: str) -> str:
     return f" {' '.join(_WORD.findall(text.lower().replace(chr(0xAD), '')))} "
 
 
+@functools.lru_cache(maxsize=4)
 def _grams(spaced: str) -> Counter[tuple[str, ...]]:
     words = spaced.split()
     return Counter(zip(words, words[1:], words[2:], words[3:], strict=False))

@@ -126,7 +126,7 @@ class _Jvm:
 
     def _write(self, data: bytes) -> None:
         rest = memoryview(data)
-        with contextlib.suppress(BrokenPipeError):  # _read reports why the process ended
+        with contextlib.suppress(OSError):  # _read reports why the process ended
             while rest:
                 rest = rest[self._input.write(rest) :]
 
