@@ -116,7 +116,7 @@ final class BenchCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PrintWriter terminal = spec.commandLine().getOut();
-        Catalog catalog = Catalog.load();
+        Catalog catalog = new Catalog();
         if (list) {
             terminal.print(catalog.list());
             terminal.flush();
@@ -145,10 +145,8 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     private Report measure(List<String> includes) throws IOException {
-        Profile profile = quick ? Profile.QUICK : Profile.FULL;
-        if (forks != null) {
-            profile = profile.withForks(forks);
-        }
+        Profile standard = quick ? Profile.QUICK : Profile.FULL;
+        Profile profile = forks == null ? standard : standard.withForks(forks);
         String corpus = System.getProperty("bench.corpus", "");
         String articles = System.getProperty("bench.articles", "");
         String pages = System.getProperty("bench.pages", "");

@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.runner.BenchmarkList;
+import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.VerboseMode;
 import org.parasift.bench.report.BenchException;
@@ -23,23 +25,16 @@ final class Catalog {
     /** The class names by group, which is the last part of their package. */
     private final Map<String, Set<String>> groups = new TreeMap<>();
 
-    private Catalog() {}
-
-    static Catalog load() {
-        Catalog catalog = new Catalog();
-        BenchmarkList.fromResource(BenchmarkList.BENCHMARK_LIST)
-                .getAll(OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT), List.of())
-                .forEach(entry -> catalog.add(entry.getUserClassQName()));
-        return catalog;
-    }
-
-    private void add(String className) {
-        Class<?> type = JmhResults.type(className);
-        String name = JmhResults.name(type).toLowerCase(Locale.ROOT);
-        String group = type.getPackageName();
-        classes.put(name, type);
-        groups.computeIfAbsent(group.substring(group.lastIndexOf('.') + 1), k -> new TreeSet<>())
-                .add(name);
+    Catalog() {
+        OutputFormat silent = OutputFormatFactory.createFormatInstance(System.err, VerboseMode.SILENT);
+        for (var entry :
+                BenchmarkList.fromResource(BenchmarkList.BENCHMARK_LIST).getAll(silent, List.of())) {
+            Class<?> type = JmhResults.type(entry.getUserClassQName());
+            String name = JmhResults.name(type).toLowerCase(Locale.ROOT);
+            String group = type.getPackageName().replaceFirst(".*\\.", "");
+            classes.put(name, type);
+            groups.computeIfAbsent(group, key -> new TreeSet<>()).add(name);
+        }
     }
 
     /**
@@ -57,22 +52,16 @@ final class Catalog {
             if (group != null) {
                 group.forEach(each -> includes.addAll(includes(List.of(each))));
             } else if (type == null) {
-                throw new BenchException("unknown benchmark " + asked + " (available: " + names() + ")");
-            } else if (dot < 0) {
-                includes.add("^" + Pattern.quote(type.getName() + "."));
+                String available = String.join(", ", groups.keySet()) + "; " + String.join(", ", classes.keySet());
+                throw new BenchException("unknown benchmark " + asked + " (available: " + available + ")");
             } else {
-                includes.add("^"
-                        + Pattern.quote(type.getName() + "."
-                                + JmhResults.method(type, asked.substring(dot + 1))
-                                        .getName())
-                        + "$");
+                String method = dot < 0
+                        ? ""
+                        : JmhResults.method(type, asked.substring(dot + 1)).getName();
+                includes.add("^" + Pattern.quote(type.getName() + "." + method) + (dot < 0 ? "" : "$"));
             }
         }
         return includes;
-    }
-
-    private String names() {
-        return String.join(", ", groups.keySet()) + "; " + String.join(", ", classes.keySet());
     }
 
     /** Lists the groups and their classes, one per line. */
@@ -81,8 +70,7 @@ final class Catalog {
         groups.forEach((group, names) -> {
             text.append(group).append('\n');
             for (String name : names) {
-                Label label =
-                        java.util.Objects.requireNonNull(classes.get(name)).getAnnotation(Label.class);
+                Label label = Objects.requireNonNull(classes.get(name)).getAnnotation(Label.class);
                 String question = label == null ? "" : label.value();
                 text.append(String.format(Locale.ROOT, "  %-14s %s\n", name, question));
             }

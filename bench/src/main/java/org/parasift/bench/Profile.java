@@ -78,14 +78,8 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
      *
      * @param includes JMH include patterns
      * @param talk whether JMH reports its iterations on standard output
-     * @param properties system properties of the forks; empty values are omitted
+     * @param variants sets of system properties, each of which runs every benchmark; empty values are omitted
      */
-    Report measure(List<String> includes, RunInfo run, boolean talk, Map<String, String> properties)
-            throws IOException {
-        return measure(includes, run, talk, List.of(properties));
-    }
-
-    /** Runs every benchmark once for each set of system properties. */
     Report measure(List<String> includes, RunInfo run, boolean talk, List<Map<String, String>> variants)
             throws IOException {
         Path result = Files.createTempFile("parasift-bench", ".json");

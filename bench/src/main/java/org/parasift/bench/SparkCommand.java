@@ -54,14 +54,7 @@ final class SparkCommand implements Callable<Integer> {
         conditions.put("Measured", info.date() + ", commit " + info.commit() + ", " + info.jdk());
         conditions.put("Machine", info.cpu() + ", " + info.cores() + " cores, " + info.memory());
         SparkRun run = new SparkRun(Reports.root().resolve("parasift"), programs, corpus.bytes(), corpus.seed());
-        String page = Reports.in(out, true)
-                .write(
-                        run.run(what -> {
-                            progress.println(what);
-                            progress.flush();
-                        }),
-                        conditions);
-        spec.commandLine().getOut().print(page);
+        spec.commandLine().getOut().print(Reports.in(out, true).write(run.run(progress::println), conditions));
         spec.commandLine().getOut().flush();
         return 0;
     }

@@ -82,7 +82,7 @@ class MainTest {
                 .toArray(String[]::new);
         CommandLine.ParseResult parsed = Main.commandLine().parseArgs(words);
         if (!parsed.hasSubcommand()) {
-            assertThat(Catalog.load().includes(parsed.matchedPositionalValue(0, List.of())))
+            assertThat(new Catalog().includes(parsed.matchedPositionalValue(0, List.of())))
                     .isNotEmpty();
         }
     }

@@ -30,7 +30,6 @@ public class LoadBench {
         weights.trained().serializeToFile(tribuos);
     }
 
-    /** Deletes the files. */
     @TearDown
     public void tearDown() throws IOException {
         Files.deleteIfExists(ours);

@@ -20,13 +20,11 @@ public class SaveBench {
     private final SameWeights weights = SameWeights.of(LabelledText.generatedUpTo(4_000_000));
     private Path file = Path.of("");
 
-    /** Creates the output file. */
     @Setup
     public void setUp() throws IOException {
         file = Files.createTempFile("parasift-bench", ".model");
     }
 
-    /** Deletes the file. */
     @TearDown
     public void tearDown() throws IOException {
         Files.deleteIfExists(file);

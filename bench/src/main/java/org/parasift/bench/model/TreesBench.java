@@ -34,7 +34,7 @@ public class TreesBench {
     public TreesBench() {
         Model model = ParagraphClassifier.builtIn().model();
         trees = model.trees().orElseThrow();
-        int unasked = unasked(trees);
+        int unused = unusedColumn(trees);
         FeatureExtractor extractor = model.recipe().compile(model.knowledge());
         Page page = new Page();
         List<Article> articles = NewsText.articles();
@@ -47,7 +47,7 @@ public class TreesBench {
                 rows.add(row);
                 all[p] = row;
                 float[] less = row.clone();
-                less[unasked] = Float.NaN;
+                less[unused] = Float.NaN;
                 withMissing.add(less);
             }
             pages.add(all);
@@ -92,7 +92,7 @@ public class TreesBench {
         return Math.round(sum * 1e6);
     }
 
-    private static int unasked(Trees trees) {
+    private static int unusedColumn(Trees trees) {
         Set<String> asked = trees.asked().keySet();
         return IntStream.range(0, trees.columns().size())
                 .filter(column -> !asked.contains(trees.columns().get(column)))

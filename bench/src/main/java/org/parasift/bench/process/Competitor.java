@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.parasift.bench.text.LabelledText;
 
 /**
@@ -116,14 +117,11 @@ public record Competitor(
                 threads == 1,
                 model,
                 in -> command(
-                        List.of(program, "train", in.csv().toString(), "--recipe", "texts", "--trainer", trainer),
+                        List.of(program, "train", in.csv.toString(), "--recipe", "texts", "--trainer", trainer),
                         List.of("-o", in.file(model))),
                 in -> command(
                         List.of(program, "classify", "-m", in.file(model), "--from", "lines", "--to", "labels"),
-                        List.of(
-                                "--threads",
-                                Integer.toString(threads),
-                                in.texts().toString())));
+                        List.of("--threads", String.valueOf(threads), in.texts.toString())));
     }
 
     /**
@@ -137,26 +135,18 @@ public record Competitor(
     /** Runs fastText with custom settings, such as {@code -lr 1 -epoch 25}. */
     static Competitor ownFastText(String settings) {
         String name = "fasttext-own";
-        String model = name + ".bin";
-        return new Competitor(
-                name,
-                "fasttext predict, " + settings,
-                "fasttext supervised " + settings,
-                false,
-                true,
-                model,
-                in -> supervised(in, name, command(List.of("-thread", CORES), List.of(settings.split(" +")))),
-                in -> List.of("fasttext", "predict", in.file(model), in.texts().toString()));
+        List<String> all = command(List.of("-thread", CORES), List.of(settings.split(" +")));
+        return fastText(name, ", " + settings, " " + settings, ".bin", in -> supervised(in, name, all));
     }
 
     private static Competitor fastText(String name, String variant, List<String> settings) {
-        return fastText(name, variant, name + ".bin", in -> supervised(in, name, settings));
+        return fastText(name, variant, ", 5 epochs" + variant, ".bin", in -> supervised(in, name, settings));
     }
 
     /** Runs fastText with the default model, quantized as its manual recommends for limited memory. */
     static Competitor quantizedFastText(List<String> settings) {
         String name = "fasttext-quantized";
-        return fastText(name, ", quantized", name + ".ftz", in -> {
+        return fastText(name, ", quantized", ", 5 epochs, quantized", ".ftz", in -> {
             // Quantization retrains on the pruned vocabulary, so it needs the training rows too.
             String both = "in=$1 out=$2; shift 2; \"$@\" && exec fasttext quantize -input \"$in\" -output \"$out\""
                     + " -qnorm -retrain -epoch 1 -cutoff 100000 -verbose 0 -thread " + CORES;
@@ -167,23 +157,22 @@ public record Competitor(
     }
 
     private static Competitor fastText(
-            String name, String variant, String model, Function<Inputs, List<String>> train) {
+            String name, String variant, String trainVariant, String suffix, Function<Inputs, List<String>> train) {
+        String model = name + suffix;
         return new Competitor(
                 name,
                 "fasttext predict" + variant,
-                "fasttext supervised, 5 epochs" + variant,
+                "fasttext supervised" + trainVariant,
                 false,
                 true,
                 model,
                 train,
-                in -> List.of("fasttext", "predict", in.file(model), in.texts().toString()));
+                in -> List.of("fasttext", "predict", in.file(model), in.texts.toString()));
     }
 
     private static List<String> supervised(Inputs in, String output, List<String> settings) {
-        List<String> command = new ArrayList<>(List.of("fasttext", "supervised", "-thread", "1", "-verbose", "0"));
-        command.addAll(List.of("-input", in.fastText().toString(), "-output", in.file(output)));
-        command.addAll(settings);
-        return command;
+        List<String> files = List.of("-input", in.fastText().toString(), "-output", in.file(output));
+        return command(command(List.of("fasttext", "supervised", "-thread", "1", "-verbose", "0"), files), settings);
     }
 
     /**
@@ -208,42 +197,30 @@ public record Competitor(
                 false,
                 true,
                 model,
-                in -> command(Programs.ofJar(jar, "tribuo-train", in.csv().toString(), in.file(model)), settings),
+                in -> command(Programs.ofJar(jar, "tribuo-train", in.csv.toString(), in.file(model)), settings),
                 in -> command(
-                        Programs.ofJar(
-                                jar,
-                                "tribuo-predict",
-                                in.file(model),
-                                in.texts().toString()),
+                        Programs.ofJar(jar, "tribuo-predict", in.file(model), in.texts.toString()),
                         settings.stream().filter(TRIBUO_WORDS::equals).toList()));
     }
 
     private static List<String> command(List<String> first, List<String> then) {
-        List<String> command = new ArrayList<>(first);
-        command.addAll(then);
-        return command;
+        return Stream.concat(first.stream(), then.stream()).toList();
     }
 
     /** Returns the systems that are installed. */
     static List<Competitor> all(Path root, String trainer) {
-        List<Competitor> all = new ArrayList<>();
         Path launcher = root.resolve("parasift").toAbsolutePath();
-        all.add(parasift(launcher, trainer, 1));
-        all.add(parasift(launcher, trainer, 2));
+        List<Competitor> all = new ArrayList<>(List.of(parasift(launcher, trainer, 1), parasift(launcher, trainer, 2)));
         if (Programs.isInstalled("fasttext")) {
             all.add(fastText(FASTTEXT_SETTINGS));
             all.add(fastText("fasttext-default", ", unigrams only", List.of("-thread", CORES)));
             all.add(fastText("fasttext-small", ", small model", command(FASTTEXT_SETTINGS, FASTTEXT_SMALL)));
             all.add(quantizedFastText(FASTTEXT_SETTINGS));
         }
-        Path jar = Path.of(System.getProperty("java.class.path"));
+        Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
         if (jar.toString().toLowerCase(Locale.ROOT).endsWith(".jar") && Files.isRegularFile(jar)) {
-            all.add(tribuo(jar.toAbsolutePath(), "logistic"));
-            all.add(tribuo(
-                    jar.toAbsolutePath(),
-                    "tribuo-words",
-                    ", unigrams only",
-                    List.of("--trainer", "logistic", TRIBUO_WORDS)));
+            all.add(tribuo(jar, "logistic"));
+            all.add(tribuo(jar, "tribuo-words", ", unigrams only", List.of("--trainer", "logistic", TRIBUO_WORDS)));
         }
         return all;
     }

@@ -7,14 +7,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.Comparison;
 import org.parasift.bench.report.Measurement;
@@ -33,6 +34,10 @@ import org.parasift.bench.text.LabelledText;
  */
 public record EndToEnd(
         List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, List<Competitor> competitors) {
+    private static final String TRAIN = "How fast is training, from labelled file to model file?";
+    private static final String PREDICT = "How fast is prediction, from text file to labels?";
+    private static final String EVALUATE = "How fast is evaluation compared with prediction?";
+
     /** Selects Parasift and the baselines that are installed. */
     public static EndToEnd here(
             List<LabelledText> train, List<LabelledText> test, long bytes, int pairs, Path root, String trainer) {
@@ -79,141 +84,104 @@ public record EndToEnd(
         }
     }
 
+    /** A command to time; {@code what} names it in the raw results. */
+    private record Task(Competitor system, String what, String name, String label, List<String> command) {}
+
     private Report run(RunInfo info, int trainings, Path folder, Consumer<String> say) throws IOException {
         Competitor.Inputs inputs = Competitor.Inputs.write(folder, LabelledText.shuffled(train));
         List<String> expected = writeTexts(inputs.texts());
-        ArrayNode raw = JsonNodeFactory.instance.arrayNode();
-        List<Measurement> measurements = new ArrayList<>();
-        List<Competitor> training =
-                competitors.stream().filter(Competitor::trains).toList();
-        Map<String, List<ProcessRun>> trained = new HashMap<>();
-        for (int round = 1; round <= trainings; round++) {
-            for (Competitor competitor : training) {
-                say.accept(competitor.name() + ": train, " + round + " of " + trainings);
-                ProcessRun run = ProcessRun.of(competitor.train().apply(inputs), folder.resolve("printed"));
-                note(raw, competitor, "train", run);
-                trained.computeIfAbsent(competitor.name(), k -> new ArrayList<>())
-                        .add(run);
-            }
-        }
-        for (Competitor competitor : training) {
-            measurements.add(measurement(
-                    "EndToEnd train",
-                    "How fast is training, from labelled file to model file?",
-                    competitor.name(),
-                    competitor.ours(),
-                    competitor.trainLabel(),
-                    LabelledText.utf8Bytes(train),
-                    train.size(),
-                    trained.getOrDefault(competitor.name(), List.of()),
-                    Map.of("model MB", megabytes(Files.size(competitor.model(inputs))))));
-        }
-        Map<String, List<ProcessRun>> runs = new HashMap<>();
-        Map<String, Integer> right = new HashMap<>();
-        for (int pair = 1; pair <= pairs; pair++) {
-            for (Competitor competitor : competitors) {
-                say.accept(competitor.name() + ": predict, " + pair + " of " + pairs);
-                Path printed = folder.resolve("printed");
-                ProcessRun run = ProcessRun.of(competitor.predict().apply(inputs), printed);
-                note(raw, competitor, "predict", run);
-                runs.computeIfAbsent(competitor.name(), k -> new ArrayList<>()).add(run);
-                right.put(competitor.name(), competitor.right(printed, expected));
-            }
-        }
-        for (Competitor competitor : competitors) {
-            double share = (double) right.getOrDefault(competitor.name(), 0) / expected.size();
-            measurements.add(measurement(
-                    "EndToEnd predict",
-                    "How fast is prediction, from text file to labels?",
-                    competitor.name(),
-                    competitor.ours(),
-                    competitor.label(),
-                    Files.size(inputs.texts()),
-                    expected.size(),
-                    runs.getOrDefault(competitor.name(), List.of()),
-                    Map.of("right", String.format(Locale.ROOT, "%.4f", share))));
-        }
-        for (Competitor competitor : training) {
-            if (competitor.ours()) {
-                measurements.addAll(evaluateBesideClassify(competitor, inputs, raw, say));
-            }
-        }
-        return new Report(info, measurements, raw);
-    }
+        long trainBytes = LabelledText.utf8Bytes(train);
+        Timer timer = new Timer(folder, JsonNodeFactory.instance.arrayNode(), say);
+        List<Measurement> all = new ArrayList<>();
 
-    private List<Measurement> evaluateBesideClassify(
-            Competitor ours, Competitor.Inputs inputs, ArrayNode raw, Consumer<String> say) throws IOException {
-        Map<String, List<ProcessRun>> runs = new LinkedHashMap<>();
-        for (int pair = 1; pair <= pairs; pair++) {
-            for (String verb : List.of("evaluate", "classify")) {
-                say.accept(ours.name() + ": " + verb + " the training rows, " + pair + " of " + pairs);
-                ProcessRun run = ProcessRun.of(
-                        ours.onTrainingRows(verb, inputs), inputs.folder().resolve("printed"));
-                note(raw, ours, verb, run);
-                runs.computeIfAbsent(verb, first -> new ArrayList<>()).add(run);
-            }
-        }
-        return runs.entrySet().stream()
-                .map(verb -> measurement(
-                        "EndToEnd evaluate",
-                        "How fast is evaluation compared with prediction?",
-                        verb.getKey(),
-                        true,
-                        "parasift " + verb.getKey(),
-                        LabelledText.utf8Bytes(train),
-                        train.size(),
-                        verb.getValue(),
-                        Map.of()))
+        List<Task> training = competitors.stream()
+                .filter(Competitor::trains)
+                .map(it -> new Task(
+                        it, "train", it.name(), it.trainLabel(), it.train().apply(inputs)))
                 .toList();
+        for (Timing timing : timer.run(training, trainings, List.of())) {
+            timing.columns.put("model MB", megabytes(Files.size(timing.task.system.model(inputs))));
+            all.add(timing.measurement("train", TRAIN, trainBytes, train.size()));
+        }
+
+        List<Task> predicting = competitors.stream()
+                .map(it -> new Task(
+                        it, "predict", it.name(), it.label(), it.predict().apply(inputs)))
+                .toList();
+        for (Timing timing : timer.run(predicting, pairs, expected)) {
+            all.add(timing.measurement("predict", PREDICT, Files.size(inputs.texts()), expected.size()));
+        }
+
+        List<Task> evaluating = training.stream()
+                .map(Task::system)
+                .filter(Competitor::ours)
+                .flatMap(it -> Stream.of("evaluate", "classify")
+                        .map(name -> new Task(it, name, name, "parasift " + name, it.onTrainingRows(name, inputs))))
+                .toList();
+        for (Timing timing : timer.run(evaluating, pairs, List.of())) {
+            all.add(timing.measurement("evaluate", EVALUATE, trainBytes, train.size()));
+        }
+        return new Report(info, all, timer.raw);
     }
 
-    private static Measurement measurement(
-            String group,
-            String question,
-            String name,
-            boolean ours,
-            String label,
-            long bytes,
-            long texts,
-            List<ProcessRun> runs,
-            Map<String, String> columns) {
-        double[] seconds = runs.stream().mapToDouble(ProcessRun::seconds).toArray();
-        double median = Comparison.median(seconds); // sorts
-        double slowest = seconds[seconds.length - 1];
-        double peak = Comparison.median(
-                runs.stream().mapToDouble(ProcessRun::peakBytes).toArray());
-        double cpu = Comparison.median(
-                runs.stream().mapToDouble(ProcessRun::cpuSeconds).toArray());
-        Map<String, String> more = new TreeMap<>(columns);
-        String range = seconds.length == 1 ? "%.2f" : "%.2f (%.2f–%.2f)";
-        more.put("seconds", String.format(Locale.ROOT, range, median, seconds[0], slowest));
-        more.put("CPU s", String.format(Locale.ROOT, "%.2f", cpu));
-        more.put("peak MB", megabytes((long) peak));
-        double megabytes = bytes / 1e6;
-        return new Measurement(
-                group,
-                question,
-                name,
-                label,
-                ours,
-                "MB/s",
-                megabytes / median,
-                megabytes / slowest,
-                megabytes / seconds[0],
-                "texts",
-                texts / median,
-                -1,
-                -1,
-                more);
+    private record Timer(Path folder, ArrayNode raw, Consumer<String> say) {
+        /** Runs the tasks in interleaved rounds, and scores their output if labels are expected. */
+        List<Timing> run(List<Task> tasks, int rounds, List<String> expected) throws IOException {
+            Path printed = folder.resolve("printed");
+            List<Timing> timings = tasks.stream()
+                    .map(task -> new Timing(task, new ArrayList<>(), new TreeMap<>()))
+                    .toList();
+            for (int round = 1; round <= rounds; round++) {
+                for (Timing timing : timings) {
+                    Task task = timing.task;
+                    say.accept(task.system.name() + ": " + task.what + ", " + round + " of " + rounds);
+                    ProcessRun run = ProcessRun.of(task.command, printed);
+                    timing.runs.add(run);
+                    raw.addObject()
+                            .put("system", task.system.name())
+                            .put("what", task.what)
+                            .put("seconds", run.seconds())
+                            .put("cpuSeconds", run.cpuSeconds())
+                            .put("peakBytes", run.peakBytes());
+                    if (!expected.isEmpty()) {
+                        double accuracy = (double) task.system.right(printed, expected) / expected.size();
+                        timing.columns.put("right", String.format(Locale.ROOT, "%.4f", accuracy));
+                    }
+                }
+            }
+            return timings;
+        }
     }
 
-    private static void note(ArrayNode raw, Competitor competitor, String what, ProcessRun run) {
-        raw.addObject()
-                .put("system", competitor.name())
-                .put("what", what)
-                .put("seconds", run.seconds())
-                .put("cpuSeconds", run.cpuSeconds())
-                .put("peakBytes", run.peakBytes());
+    private record Timing(Task task, List<ProcessRun> runs, Map<String, String> columns) {
+        Measurement measurement(String group, String question, long bytes, long texts) {
+            DoubleSummaryStatistics seconds = runs.stream().collect(Collectors.summarizingDouble(ProcessRun::seconds));
+            double median = median(ProcessRun::seconds);
+            String range = runs.size() == 1 ? "%.2f" : "%.2f (%.2f–%.2f)";
+            columns.put("seconds", String.format(Locale.ROOT, range, median, seconds.getMin(), seconds.getMax()));
+            columns.put("CPU s", String.format(Locale.ROOT, "%.2f", median(ProcessRun::cpuSeconds)));
+            columns.put("peak MB", megabytes((long) median(ProcessRun::peakBytes)));
+            double megabytes = bytes / 1e6;
+            return new Measurement(
+                    "EndToEnd " + group,
+                    question,
+                    task.name,
+                    task.label,
+                    task.system.ours(),
+                    "MB/s",
+                    megabytes / median,
+                    megabytes / seconds.getMax(),
+                    megabytes / seconds.getMin(),
+                    "texts",
+                    texts / median,
+                    -1,
+                    -1,
+                    columns);
+        }
+
+        private double median(ToDoubleFunction<ProcessRun> value) {
+            return Comparison.median(runs.stream().mapToDouble(value).toArray());
+        }
     }
 
     /** Repeats the texts until the file is large enough, and returns their labels. */

@@ -59,17 +59,17 @@ public record SparkRun(Path launcher, List<String> programs, long bytes, long se
 
     private List<Object> row(String program, NewsCorpus corpus, Path folder) throws IOException {
         Path log = folder.resolve("gc");
-        Path judged = folder.resolve("judged");
+        Path classified = folder.resolve("classified");
         boolean onSpark = !program.equals("classify");
         String options = HEAP + " -Xlog:gc:file=" + log + (onSpark ? " -Dspark.master=" + program : "");
         List<String> command = new ArrayList<>(List.of("env", "PARASIFT_JAVA_OPTS=" + options, launcher.toString()));
         String articles = folder.resolve("articles.jsonl").toString();
         command.addAll(
                 onSpark
-                        ? List.of("spark", articles, judged.toString(), "--to", "jsonl")
-                        : List.of("classify", articles, "--to", "jsonl", "-o", judged.toString()));
+                        ? List.of("spark", articles, classified.toString(), "--to", "jsonl")
+                        : List.of("classify", articles, "--to", "jsonl", "-o", classified.toString()));
         ProcessRun run = ProcessRun.of(command, folder.resolve("printed"));
-        Programs.delete(judged);
+        Programs.delete(classified);
         return List.of(
                 TableValue.strong(onSpark ? "parasift spark, " + program : "parasift classify"),
                 TableValue.formatted("%,.0f", corpus.bytes() / 1e6),
@@ -78,10 +78,10 @@ public record SparkRun(Path launcher, List<String> programs, long bytes, long se
                 TableValue.formatted("%,.0f", corpus.articles() / run.seconds()),
                 TableValue.formatted("%.2f", corpus.bytes() / 1e6 / run.seconds()),
                 TableValue.formatted("%,.0f", corpus.paragraphs() / run.seconds()),
-                mostUsed(log));
+                maxUsed(log));
     }
 
-    private static long mostUsed(Path log) throws IOException {
+    private static long maxUsed(Path log) throws IOException {
         try (Stream<String> lines = Files.lines(log)) {
             return lines.map(USED::matcher)
                     .filter(Matcher::find)

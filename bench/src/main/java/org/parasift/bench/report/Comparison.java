@@ -2,12 +2,10 @@ package org.parasift.bench.report;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Compares a run with an earlier one. If at least {@value #ENOUGH_PEERS} baselines are in both, their median change
@@ -28,9 +26,8 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         warnings = List.copyOf(warnings);
     }
 
-    /** Compares a run with an earlier one. */
     public static Comparison of(Report before, Report now) {
-        Map<String, Measurement> earlier = new HashMap<>();
+        Map<String, Measurement> earlier = new LinkedHashMap<>();
         before.measurements().forEach(measurement -> earlier.put(measurement.key(), measurement));
         List<Change> changes = new ArrayList<>();
         for (Measurement measurement : now.measurements()) {
@@ -44,10 +41,9 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         warnIfDifferent("JDK", before.run().jdk(), now.run().jdk(), warnings);
         warnIfDifferent("input", before.run().input(), now.run().input(), warnings);
         warnIfDifferent("method", before.run().method(), now.run().method(), warnings);
-        Set<String> measuredNow =
-                now.measurements().stream().map(Measurement::key).collect(Collectors.toSet());
-        before.measurements().stream()
-                .filter(measurement -> measurement.ours() && !measuredNow.contains(measurement.key()))
+        now.measurements().forEach(measurement -> earlier.remove(measurement.key()));
+        earlier.values().stream()
+                .filter(Measurement::ours)
                 .forEach(measurement -> warnings.add("missing from the new report: " + measurement.key()));
         if (changes.isEmpty()) {
             warnings.add("the reports have no measurement in common");
@@ -97,7 +93,6 @@ public record Comparison(List<Change> changes, double machine, List<String> warn
         double[] peers = changes.stream()
                 .filter(change -> !change.now().ours())
                 .mapToDouble(Change::slower)
-                .sorted()
                 .toArray();
         return peers.length < ENOUGH_PEERS ? 1 : median(peers);
     }

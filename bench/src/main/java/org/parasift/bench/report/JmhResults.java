@@ -5,9 +5,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
+import java.util.DoubleSummaryStatistics;
 import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 
@@ -30,11 +29,7 @@ public final class JmhResults {
         if (!raw.isArray()) {
             throw new BenchException(jmhJson + ": not a JMH result (expected an array)");
         }
-        List<Measurement> measurements = new ArrayList<>();
-        for (JsonNode result : raw) {
-            measurements.add(measurement(result));
-        }
-        return new Report(run, measurements, raw);
+        return new Report(run, raw.valueStream().map(JmhResults::measurement).toList(), raw);
     }
 
     private static Measurement measurement(JsonNode result) {
@@ -78,18 +73,10 @@ public final class JmhResults {
     private static double[] whisker(JsonNode metric) {
         double score = metric.path("score").asDouble();
         double error = metric.path("scoreError").asDouble();
-        double low = score;
-        double high = score;
-        int samples = 0;
-        for (JsonNode fork : metric.path("rawData")) {
-            for (JsonNode sample : fork) {
-                low = Math.min(low, sample.asDouble());
-                high = Math.max(high, sample.asDouble());
-                samples++;
-            }
-        }
-        return samples < ENOUGH_FOR_AN_INTERVAL
-                ? new double[] {low, high}
+        DoubleSummaryStatistics samples = new DoubleSummaryStatistics();
+        metric.path("rawData").forEach(fork -> fork.forEach(sample -> samples.accept(sample.asDouble())));
+        return samples.getCount() < ENOUGH_FOR_AN_INTERVAL
+                ? new double[] {Math.min(score, samples.getMin()), Math.max(score, samples.getMax())}
                 : new double[] {Math.max(0, score - error), score + error};
     }
 
@@ -107,8 +94,7 @@ public final class JmhResults {
 
     /** Returns {@code Tokenizers} for {@code TokenizersBench}. */
     public static String name(Class<?> benchmarks) {
-        String name = benchmarks.getSimpleName();
-        return name.endsWith("Bench") ? name.substring(0, name.length() - "Bench".length()) : name;
+        return benchmarks.getSimpleName().replaceFirst("Bench$", "");
     }
 
     private static Label label(@org.jspecify.annotations.Nullable Label label, String of) {

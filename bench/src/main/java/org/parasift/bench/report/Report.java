@@ -53,12 +53,10 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
     /** Returns the measurements by group, fastest first. */
     public Map<String, List<Measurement>> groups() {
         Map<String, List<Measurement>> groups = new LinkedHashMap<>();
-        for (Measurement measurement : measurements) {
-            groups.computeIfAbsent(measurement.group(), k -> new ArrayList<>()).add(measurement);
-        }
-        groups.values()
-                .forEach(group -> group.sort(
-                        Comparator.comparingDouble(Measurement::value).reversed()));
+        measurements.forEach(it ->
+                groups.computeIfAbsent(it.group(), key -> new ArrayList<>()).add(it));
+        Comparator<Measurement> bySpeed = Comparator.comparingDouble(Measurement::value);
+        groups.values().forEach(group -> group.sort(bySpeed.reversed()));
         return groups;
     }
 

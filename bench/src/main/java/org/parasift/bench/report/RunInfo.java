@@ -1,6 +1,7 @@
 package org.parasift.bench.report;
 
 import java.io.IOException;
+import java.io.StringReader;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.train.io.Resources;
 
 /**
  * The conditions under which a report was measured.
@@ -55,10 +57,9 @@ public record RunInfo(
     /** Describes a run that starts now on this machine. */
     public static RunInfo here(String title, Path root, String flags, String method, String input) throws IOException {
         var os = ManagementFactory.getOperatingSystemMXBean();
-        String memory = "unknown";
-        if (os instanceof com.sun.management.OperatingSystemMXBean machine) {
-            memory = Math.round(machine.getTotalMemorySize() / (double) (1 << 30)) + " GB";
-        }
+        String memory = os instanceof com.sun.management.OperatingSystemMXBean machine
+                ? Math.round(machine.getTotalMemorySize() / (double) (1 << 30)) + " GB"
+                : "unknown";
         return new RunInfo(
                 title,
                 Instant.now().truncatedTo(ChronoUnit.MINUTES).toString(),
@@ -78,12 +79,7 @@ public record RunInfo(
 
     private static Map<String, String> readVersions() throws IOException {
         Properties properties = new Properties();
-        try (var in = RunInfo.class.getResourceAsStream("/org/parasift/bench/versions.properties")) {
-            if (in == null) {
-                throw new IOException("versions.properties is missing from the jar");
-            }
-            properties.load(in);
-        }
+        properties.load(new StringReader(Resources.text(RunInfo.class, "/org/parasift/bench/versions.properties")));
         return properties.stringPropertyNames().stream()
                 .collect(Collectors.toMap(name -> name, properties::getProperty));
     }

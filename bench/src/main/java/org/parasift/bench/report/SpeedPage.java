@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.parasift.train.report.internal.BarChart;
 
 /** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
@@ -31,7 +31,6 @@ public final class SpeedPage {
 
     private SpeedPage() {}
 
-    /** Lays out a report. */
     public static ReportPage of(Report report) {
         Map<String, List<List<Measurement>>> byQuestion = new LinkedHashMap<>();
         report.groups().values().forEach(group -> byQuestion
@@ -221,11 +220,9 @@ public final class SpeedPage {
         lines.put("Load average before the run", run.load());
         lines.put("JDK", run.jdk());
         lines.put("JVM flags", run.flags());
-        lines.put(
-                "Libraries",
-                run.versions().entrySet().stream()
-                        .map(entry -> entry.getKey() + " " + entry.getValue())
-                        .collect(Collectors.joining(", ")));
+        StringJoiner libraries = new StringJoiner(", ");
+        run.versions().forEach((name, version) -> libraries.add(name + " " + version));
+        lines.put("Libraries", libraries.toString());
         return lines;
     }
 }

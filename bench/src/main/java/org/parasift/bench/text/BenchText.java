@@ -69,7 +69,7 @@ public enum BenchText {
     public static final int STANDARD_BYTES = 10_000_000;
 
     /** Limits a file so that its paragraphs fit in a fork's 2 GB heap. */
-    private static final long LARGEST_FILE = 200_000_000;
+    private static final long MAX_FILE_BYTES = 200_000_000;
 
     static final long SEED = 0x9A7A51F7L;
 
@@ -106,8 +106,7 @@ public enum BenchText {
 
     private static List<String> collect(int bytes, Supplier<String> source) {
         List<String> paragraphs = new ArrayList<>();
-        long size = 0;
-        while (size < bytes) {
+        for (long size = 0; size < bytes; ) {
             String paragraph = source.get();
             paragraphs.add(paragraph);
             size += utf8Bytes(paragraph);
@@ -125,7 +124,8 @@ public enum BenchText {
      * @throws IOException if the file is unreadable, is not text, has no text or exceeds 200 MB
      */
     public static List<String> read(Path file) throws IOException {
-        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile() || Files.size(file) > LARGEST_FILE) {
+        if (!Files.readAttributes(file, BasicFileAttributes.class).isRegularFile()
+                || Files.size(file) > MAX_FILE_BYTES) {
             throw new IOException(file + ": expected a text file of at most 200 MB");
         }
         String text;
@@ -152,39 +152,29 @@ public enum BenchText {
     }
 
     private static List<MarkovText> mixedSample() {
-        List<MarkovText> chains = new ArrayList<>();
-        List<String> block = new ArrayList<>();
-        boolean spaced = true;
-        for (String line : lines("samples/mixed.txt")) {
-            if (line.startsWith("= ")) {
-                if (!block.isEmpty()) {
-                    chains.add(new MarkovText(block, spaced));
-                }
-                block.clear();
-                spaced = !line.endsWith(" unspaced");
-            } else if (!line.startsWith("# ")) {
-                block.add(line);
-            }
-        }
-        chains.add(new MarkovText(block, spaced));
-        return chains;
+        String sample = String.join("\n", lines("samples/mixed.txt")).replaceAll("(?m)^# .*\n?", "");
+        return Stream.of(sample.split("(?m)^(?== )"))
+                .map(block -> block.lines().toList()) // a heading and its paragraphs
+                .map(block -> new MarkovText(
+                        block.subList(1, block.size()), !block.get(0).endsWith(" unspaced")))
+                .toList();
     }
 
     private static String pathological(RandomGenerator random) {
         String[] units = {
             "\uD83D\uDC68\u200D\uD83D\uDC69\u200D\uD83D\uDC67 ", // a family joined by ZWJ
             "\uD83C\uDDEB\uD83C\uDDF7", // flags without spaces
-            "e\u0301\u0302\u0303", // letters under piles of marks
-            "a.b.c.d", // points that join
-            "1,234,567.89 ", // numbers with points and commas
+            "e\u0301\u0302\u0303", // stacked combining marks
+            "a.b.c.d", // periods inside words
+            "1,234,567.89 ", // numbers with separators
             "can't'won't ", // apostrophes that join and one that does not
-            "x_1_y_2 ", // low lines
+            "x_1_y_2 ", // underscores
             "\u05D0\"\u05D1'", // Hebrew with both quotes
-            "\uD800", // half a character
+            "\uD800", // a lone surrogate
             "\u00AD\u200E\u2060", // format characters
             "\u30AB\u30FC\u30BF\u30AB\u30CA", // Katakana with the long mark
             "\uFE0F\u200D", // joiners without anything to join
-            "\uD835\uDD38\uD835\uDD39 ", // letters of another plane
+            "\uD835\uDD38\uD835\uDD39 ", // supplementary letters
             "http://a-b.example/?q=%20&r=1#x ",
             "!?!?...---",
             "          ",

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * <p>Immutable. The same sample and generator state give the same paragraphs.
  */
 final class MarkovText {
-    private static final int LONGEST_PARAGRAPH = 120;
-    private static final int SHORTEST_INVENTED = 4;
-    private static final int LONGEST_INVENTED = 17;
+    private static final int MAX_PARAGRAPH = 120;
+    private static final int MIN_INVENTED = 4;
+    private static final int MAX_INVENTED = 17;
     private static final char END = '\0';
 
     private final String joint;
@@ -53,11 +53,11 @@ final class MarkovText {
     String paragraph(RandomGenerator random) {
         StringBuilder text = new StringBuilder();
         String piece = pick(openings, random);
-        for (int n = 0; !piece.isEmpty() && n < LONGEST_PARAGRAPH; n++) {
+        for (int n = 0; !piece.isEmpty() && n < MAX_PARAGRAPH; n++) {
             if (n > 0) {
                 text.append(joint);
             }
-            boolean invent = piece.length() >= SHORTEST_INVENTED && isAllLetters(piece) && random.nextInt(4) == 0;
+            boolean invent = piece.length() >= MIN_INVENTED && isAllLetters(piece) && random.nextInt(4) == 0;
             if (invent && !joint.isEmpty()) {
                 invent(piece, random, text);
             } else {
@@ -72,7 +72,7 @@ final class MarkovText {
     private void invent(String word, RandomGenerator random, StringBuilder into) {
         int from = into.length();
         into.append(word, 0, 2);
-        while (into.length() - from < LONGEST_INVENTED) {
+        while (into.length() - from < MAX_INVENTED) {
             StringBuilder next = letters.get(into.substring(into.length() - 2));
             char c = next == null ? END : next.charAt(random.nextInt(next.length()));
             if (c == END) {

@@ -1,12 +1,11 @@
 package org.parasift.bench.text;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,8 +14,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.zip.GZIPInputStream;
 import org.parasift.text.Article;
+import org.parasift.train.io.Decompression;
 
 /**
  * Generates articles that resemble scraped news, from a fixed seed. They have about twenty paragraphs of 240 characters
@@ -27,7 +26,6 @@ import org.parasift.text.Article;
  */
 public final class NewsText {
     private static final int MAX_ARTICLES = 2000;
-    private static final int STANDARD_BYTES = 10_000_000;
     private static final int PROSE = 200;
     private static final int HEADLINE_WORDS = 9;
     private static final List<String> FURNITURE = List.of(
@@ -46,8 +44,9 @@ public final class NewsText {
      */
     public static List<Article> articles() {
         String own = System.getProperty("bench.articles", "");
-        List<Article> articles =
-                own.isEmpty() ? generated(Integer.getInteger("bench.bytes", STANDARD_BYTES)) : read(Path.of(own));
+        List<Article> articles = own.isEmpty()
+                ? generated(Integer.getInteger("bench.bytes", BenchText.STANDARD_BYTES))
+                : read(Path.of(own));
         System.gc(); // as in TextSet.of
         return articles;
     }
@@ -106,20 +105,15 @@ public final class NewsText {
     }
 
     private static List<Article> read(Path file) {
-        ObjectMapper json = new ObjectMapper();
         List<Article> articles = new ArrayList<>();
         try (InputStream bytes = Files.newInputStream(file);
-                InputStream plain = file.toString().endsWith(".gz") ? new GZIPInputStream(bytes) : bytes;
-                BufferedReader lines = new BufferedReader(new InputStreamReader(plain, StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine();
-                    line != null && articles.size() < MAX_ARTICLES;
-                    line = lines.readLine()) {
-                List<String> paragraphs = json.readTree(line)
-                        .path("text")
-                        .asText()
-                        .lines()
-                        .filter(paragraph -> !paragraph.isBlank())
-                        .toList();
+                MappingIterator<JsonNode> records = new ObjectMapper()
+                        .readerFor(JsonNode.class)
+                        .readValues(Decompression.open(bytes, file.toString(), Decompression.USUAL_RATIO))) {
+            while (articles.size() < MAX_ARTICLES && records.hasNextValue()) {
+                String text = records.nextValue().path("text").asText();
+                List<String> paragraphs =
+                        text.lines().filter(line -> !line.isBlank()).toList();
                 if (!paragraphs.isEmpty()) {
                     articles.add(Article.of("own" + articles.size(), paragraphs));
                 }

@@ -48,7 +48,6 @@ public final class TextSet {
         return paragraphs;
     }
 
-    /** Returns the total size in UTF-8. */
     public long utf8Bytes() {
         return utf8Bytes;
     }

@@ -2,7 +2,6 @@ package org.parasift.bench.token;
 
 import com.ibm.icu.text.BreakIterator;
 import com.ibm.icu.util.ULocale;
-import java.io.IOException;
 import java.io.StringReader;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -11,7 +10,6 @@ import opennlp.tools.tokenize.SimpleTokenizer;
 import opennlp.tools.util.Span;
 import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
-import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.TextSet;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -20,7 +18,9 @@ import org.parasift.token.Tokens;
  * Calls a tokenizer once per paragraph and adds every token's offsets to a checksum ({@link #add}), which prevents
  * dead-code elimination. An adapter reuses its tokenizer and buffers, so it is not thread-safe.
  */
-sealed interface TokenizerAdapter extends TextSet.Reader {
+final class TokenizerAdapter {
+    private TokenizerAdapter() {}
+
     /** Adds a token to the checksum. Offsets are relative to its paragraph. */
     static long add(long sum, int start, int end) {
         return sum + 31L * start + end;
@@ -30,16 +30,9 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
      * Parasift's tokenizer: strict UAX #29, words only, with offsets in reused columns. The same pass computes each
      * token's kind, and its hash if the columns store one; this adapter reads neither.
      */
-    final class Parasift implements TokenizerAdapter {
-        private final Tokenizer tokenizer = Tokenizer.standard();
-        private final Tokens tokens;
-
-        Parasift(Tokens tokens) {
-            this.tokens = tokens;
-        }
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader parasift(Tokens tokens) {
+        Tokenizer tokenizer = Tokenizer.standard();
+        return (paragraph, found) -> {
             long sum = 0;
             tokens.clear();
             tokenizer.tokenize(paragraph, 0, paragraph.length(), tokens);
@@ -49,19 +42,17 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += size;
             return sum;
-        }
+        };
     }
 
     /**
      * Lucene's StandardTokenizer, reused, with the {@code StringReader} per paragraph that its API requires. It follows
      * UAX #29, returns only words, splits those over 255 chars, and copies each into its term attribute.
      */
-    final class Lucene implements TokenizerAdapter {
-        private final StandardTokenizer tokenizer = new StandardTokenizer();
-        private final OffsetAttribute offset = tokenizer.addAttribute(OffsetAttribute.class);
-
-        @Override
-        public long read(String paragraph, Counters found) throws IOException {
+    static TextSet.Reader lucene() {
+        StandardTokenizer tokenizer = new StandardTokenizer();
+        OffsetAttribute offset = tokenizer.addAttribute(OffsetAttribute.class);
+        return (paragraph, found) -> {
             long sum = 0;
             int items = 0;
             tokenizer.setReader(new StringReader(paragraph));
@@ -74,7 +65,7 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             tokenizer.close();
             found.items += items;
             return sum;
-        }
+        };
     }
 
     /**
@@ -82,11 +73,9 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
      * for colons, with dictionaries for Chinese, Japanese and Thai. The adapter visits every boundary and skips
      * non-words (rule status below {@code WORD_NONE_LIMIT}), as Lucene and Parasift do.
      */
-    final class Icu implements TokenizerAdapter {
-        private final BreakIterator words = BreakIterator.getWordInstance(ULocale.ROOT);
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader icu() {
+        BreakIterator words = BreakIterator.getWordInstance(ULocale.ROOT);
+        return (paragraph, found) -> {
             long sum = 0;
             int items = 0;
             words.setText(paragraph);
@@ -99,18 +88,16 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += items;
             return sum;
-        }
+        };
     }
 
     /**
      * The JDK's word BreakIterator for the root locale, reused with {@code setText(String)}. Its rules predate UAX #29.
      * The adapter visits every boundary and skips segments that do not start with a letter or digit.
      */
-    final class JavaText implements TokenizerAdapter {
-        private final java.text.BreakIterator words = java.text.BreakIterator.getWordInstance(Locale.ROOT);
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader javaText() {
+        java.text.BreakIterator words = java.text.BreakIterator.getWordInstance(Locale.ROOT);
+        return (paragraph, found) -> {
             long sum = 0;
             int items = 0;
             words.setText(paragraph);
@@ -123,18 +110,16 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += items;
             return sum;
-        }
+        };
     }
 
     /**
      * OpenNLP's SimpleTokenizer. {@code tokenizePos} returns an array of spans per paragraph: runs of one character
      * class (letters, digits, other), including punctuation.
      */
-    final class OpenNlp implements TokenizerAdapter {
-        private final SimpleTokenizer tokenizer = SimpleTokenizer.INSTANCE;
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader openNlp() {
+        SimpleTokenizer tokenizer = SimpleTokenizer.INSTANCE;
+        return (paragraph, found) -> {
             long sum = 0;
             Span[] spans = tokenizer.tokenizePos(paragraph);
             for (Span span : spans) {
@@ -142,22 +127,15 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += spans.length;
             return sum;
-        }
+        };
     }
 
     /**
      * A Tribuo tokenizer, reused with {@code reset}. The adapter reads the offsets of all tokens, including any
      * punctuation, and never requests their strings.
      */
-    final class Tribuo implements TokenizerAdapter {
-        private final org.tribuo.util.tokens.Tokenizer tokenizer;
-
-        Tribuo(org.tribuo.util.tokens.Tokenizer tokenizer) {
-            this.tokenizer = tokenizer;
-        }
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader tribuo(org.tribuo.util.tokens.Tokenizer tokenizer) {
+        return (paragraph, found) -> {
             long sum = 0;
             int items = 0;
             tokenizer.reset(paragraph);
@@ -167,15 +145,13 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += items;
             return sum;
-        }
+        };
     }
 
     /** The regular expression {@code \w+} with a reused matcher. It matches ASCII letters, digits and underscores. */
-    final class Regex implements TokenizerAdapter {
-        private final Matcher words = Pattern.compile("\\w+").matcher("");
-
-        @Override
-        public long read(String paragraph, Counters found) {
+    static TextSet.Reader regex() {
+        Matcher words = Pattern.compile("\\w+").matcher("");
+        return (paragraph, found) -> {
             long sum = 0;
             int items = 0;
             words.reset(paragraph);
@@ -185,17 +161,16 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += items;
             return sum;
-        }
+        };
     }
 
     /**
      * {@code String.split(" ")}, which takes the JDK's single-character fast path and leaves punctuation attached. It
      * has no offsets, so the adapter sums lengths.
      */
-    final class Split implements TokenizerAdapter {
-        @Override
-        @SuppressWarnings("StringSplitter") // this very method is what is measured
-        public long read(String paragraph, Counters found) {
+    @SuppressWarnings("StringSplitter") // this method is what is measured
+    static TextSet.Reader split() {
+        return (paragraph, found) -> {
             long sum = 0;
             String[] pieces = paragraph.split(" ");
             for (String piece : pieces) {
@@ -203,6 +178,6 @@ sealed interface TokenizerAdapter extends TextSet.Reader {
             }
             found.items += pieces.length;
             return sum;
-        }
+        };
     }
 }
