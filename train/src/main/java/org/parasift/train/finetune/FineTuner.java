@@ -28,12 +28,11 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.fit.Fitter;
-import org.parasift.train.io.Site;
 
 /**
  * Fine-tunes a news model on labelled articles. The trees and calibration stay as they are. A logistic regression
- * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article with only
- * spam paragraphs is off-topic.
+ * learns a {@linkplain org.parasift.classify.FineTuning correction} of the spam score, and the topic filter follows the labels: an article whose
+ * paragraphs are all labelled spam is off-topic.
  *
  * <pre>{@code
  * Model model = new FineTuner(ParagraphClassifier.builtIn().model(), 1).fit(corpus);
@@ -60,7 +59,7 @@ public final class FineTuner {
     private final long seed;
     private final Map<Source, Extracted> cache = new ConcurrentHashMap<>();
 
-    private record Source(Article article, String site) {}
+    private record Source(Article article, String site, Example.Metadata metadata) {}
 
     /**
      * Holds the base model's results for an article.
@@ -146,9 +145,14 @@ public final class FineTuner {
                 continue;
             }
             boolean onTopic = own.stream().anyMatch(row -> !row.label().equals(SPAM));
-            topics.add(new TopicFit.Labelled(own.get(0).article(), onTopic, article.rejected()));
+            // If only the spam is labelled, the other paragraphs may be a story, so the topic is unknown.
+            boolean offTopic =
+                    !onTopic && own.size() == own.get(0).article().paragraphs().size();
+            if (onTopic || offTopic) {
+                topics.add(new TopicFit.Labelled(own.get(0).article(), onTopic, article.rejected()));
+            }
             // The prose of an off-topic article must not teach that prose is boilerplate.
-            if (onTopic || !base.judgesSubject()) {
+            if (onTopic || !base.judgesSubject() || isMinority(own)) {
                 teaching.add(own.get(0).article());
                 for (Example row : own) {
                     TrainingRow.Input input = article.inputs().get(row.paragraph());
@@ -178,6 +182,12 @@ public final class FineTuner {
             manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
         }
         return model.withManifest(manifest);
+    }
+
+    /** Returns whether rows make up less than half of their article, so that the rest can be its story. */
+    private static boolean isMinority(List<Example> rows) {
+        return 2 * rows.stream().mapToLong(row -> row.text().length()).sum()
+                < rows.get(0).article().text().length();
     }
 
     /**
@@ -211,30 +221,28 @@ public final class FineTuner {
 
     private Extracted extract(List<Example> article) {
         Example first = article.get(0);
-        Source source = new Source(first.article(), Site.of(Map.of("site", first.site()), "", ""));
+        Source source = new Source(first.article(), first.site(), first.metadata());
         Extracted extracted = cache.get(source);
         if (extracted == null) {
-            extracted = extract(source);
+            extracted = extract(first);
             cache.put(source, extracted);
         }
         return extracted;
     }
 
-    private Extracted extract(Source source) {
+    private Extracted extract(Example first) {
         Map<Integer, TrainingRow.Input> inputs = new HashMap<>();
-        FineTuningInputs.extract(
-                anyTopic.forSite(source::site), source.article(), (paragraph, score, features, sparse) -> {
-                    long[] keys = IntStream.range(0, features.size())
-                            .mapToLong(features::key)
-                            .toArray();
-                    float[] values = new float[sparse];
-                    for (int i = 0; i < sparse; i++) {
-                        values[i] = features.value(i);
-                    }
-                    inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
-                });
+        FineTuningInputs.extract(first.configure(anyTopic), first.article(), (paragraph, score, features, sparse) -> {
+            long[] keys =
+                    IntStream.range(0, features.size()).mapToLong(features::key).toArray();
+            float[] values = new float[sparse];
+            for (int i = 0; i < sparse; i++) {
+                values[i] = features.value(i);
+            }
+            inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
+        });
         boolean rejected = base.judgesSubject()
-                && classifier.forSite(source::site).classify(source.article()).stream()
+                && first.configure(classifier).classify(first.article()).stream()
                         .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT);
         return new Extracted(inputs, rejected);
     }

@@ -69,7 +69,8 @@ record TopicFit(Model model, String description) {
                     .count();
             if (own >= found + MIN_ARTICLES && 2 * own >= off.size()) {
                 return new TopicFit(
-                        base.withTopicModel(fit(on, off, tokenizer).withThreshold(threshold)),
+                        base.withTopicModel(
+                                fit(on, off, tokenizer).withThreshold(threshold).named("your topic")),
                         "filter learned from " + on.size() + " on-topic and " + off.size() + " off-topic articles");
             }
         }
