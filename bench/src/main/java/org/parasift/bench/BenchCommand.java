@@ -35,6 +35,7 @@ import picocli.CommandLine.Spec;
             ArticlesCommand.class,
             BlindCommand.class,
             EndToEndCommand.class,
+            FewLabelsCommand.class,
             HtmlCommand.class,
             LabellingCommand.class,
             LearningCurveCommand.class,

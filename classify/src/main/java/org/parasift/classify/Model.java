@@ -275,6 +275,22 @@ public final class Model {
         return rescored(parts.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
+    /**
+     * Declares that web pages are classified by the built-in markup model wherever this model is used.
+     *
+     * @return a copy whose manifest has {@code markup = built-in}
+     */
+    public Model withBuiltInMarkup() {
+        SortedMap<String, String> manifest = new TreeMap<>(manifest());
+        manifest.put("markup", "built-in");
+        return withManifest(manifest);
+    }
+
+    /** {@return whether web pages are classified by the {@linkplain #withBuiltInMarkup built-in markup model}} */
+    public boolean usesMarkup() {
+        return "built-in".equals(manifest().get("markup"));
+    }
+
     /** {@return whether the model drops off-topic articles} */
     public boolean judgesSubject() {
         return pipeline.filtersTopic();

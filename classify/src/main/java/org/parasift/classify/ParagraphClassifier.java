@@ -75,7 +75,7 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Loads a classifier from a model file. It classifies web pages by their text.
+     * Loads a classifier from a model file; see {@link #of}.
      *
      * @param file the {@code .psm} file
      * @return the classifier
@@ -87,7 +87,8 @@ public final class ParagraphClassifier {
     }
 
     /**
-     * Creates a classifier that uses only the given model. It classifies web pages by their text.
+     * Creates a classifier for a model. It classifies web pages by their text, unless the model {@linkplain Model#usesMarkup uses
+     * markup}.
      *
      * @param model the model
      * @return the classifier
@@ -95,7 +96,10 @@ public final class ParagraphClassifier {
     public static ParagraphClassifier of(Model model) {
         Pipeline pipeline = model.pipeline();
         return new ParagraphClassifier(
-                model, ThreadLocal.withInitial(() -> new Session(pipeline)), ArticleSettings.DEFAULT, Markup.NONE);
+                model,
+                ThreadLocal.withInitial(() -> new Session(pipeline)),
+                ArticleSettings.DEFAULT,
+                model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE);
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */

@@ -160,8 +160,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
             // A Path would collapse the slashes of hdfs://host, so use the option as it was typed.
             List<String> typed =
                     Objects.requireNonNull(spec).findOption("--model").stringValues();
-            MarkupChoice pages = markup.read(model);
             Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
+            MarkupChoice pages = markup.read(model, read);
             articles.readFor(read);
             if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
                 throw new NoModelException(

@@ -123,10 +123,11 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
 
     @Override
     public Dataset<Row> transform(Dataset<?> texts) {
-        MarkupChoice pages = getOrDefault(model).isEmpty() && !(Boolean) getOrDefault(textOnly)
+        Model read = readModel(texts.sparkSession());
+        MarkupChoice pages = (getOrDefault(model).isEmpty() || read.usesMarkup()) && !(Boolean) getOrDefault(textOnly)
                 ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
                 : MarkupChoice.TEXT_ONLY;
-        Broadcast<SharedModel> shared = SharedModel.of(readModel(texts.sparkSession()), pages, texts.sparkSession());
+        Broadcast<SharedModel> shared = SharedModel.of(read, pages, texts.sparkSession());
         return texts.withColumn(
                 getOrDefault(outputCol),
                 SqlFunctions.resultsFunction(shared).apply(functions.col(getOrDefault(inputCol))));

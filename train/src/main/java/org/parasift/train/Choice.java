@@ -2,7 +2,6 @@ package org.parasift.train;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -24,6 +23,8 @@ import org.parasift.train.fit.TrainerSpec;
  * @param best the winner
  */
 public record Choice(List<Tried> tried, Candidate best) {
+    private static final double CLEAR_LEAD = 1.5;
+
     public Choice {
         tried = List.copyOf(tried);
     }
@@ -48,30 +49,64 @@ public record Choice(List<Tried> tried, Candidate best) {
      */
     public static Choice of(
             Corpus data, TrainRun.Settings settings, List<Candidate> candidates, TrainRun.Progress progress) {
+        return of(data, settings, candidates, progress, 0);
+    }
+
+    /**
+     * Cross-validates all candidates, and keeps the first unless another is more accurate by {@value #CLEAR_LEAD} standard errors.
+     *
+     * @param data the labelled data
+     * @param settings the settings, whose trainer and recipe are replaced
+     * @param candidates at least one candidate
+     */
+    public static Choice preferringFirst(
+            Corpus data, TrainRun.Settings settings, List<Candidate> candidates, TrainRun.Progress progress) {
+        return of(data, settings, candidates, progress, CLEAR_LEAD);
+    }
+
+    private static Choice of(
+            Corpus data,
+            TrainRun.Settings settings,
+            List<Candidate> candidates,
+            TrainRun.Progress progress,
+            double lead) {
         Corpus corpus = data.trainable();
         Split split = settings.split(corpus);
         List<Tried> tried = new ArrayList<>();
         @Nullable ExtractedRows rows = null;
+        List<Prediction> first = List.of();
+        int best = 0;
         for (Candidate candidate : candidates) {
             progress.step("trying " + (tried.size() + 1) + " of " + candidates.size(), tried.size(), candidates.size());
-            FeatureRecipe recipe = settings.with(candidate).recipeFor(corpus);
-            if (rows == null || !rows.recipe().equals(recipe)) {
-                rows = new ExtractedRows(corpus.counted(), recipe);
+            TrainRun.Settings own = settings.with(candidate);
+            if (rows == null || !rows.recipe().equals(own.recipeFor(corpus))) {
+                rows = new ExtractedRows(corpus.counted(), own.recipeFor(corpus));
             }
-            List<Prediction> predictions = settings
-                    .with(candidate)
+            List<Prediction> predictions = own
                     .training(corpus, split, rows)
                     .heldOut(fold -> {}, fold -> progress.fold(fold.model(), fold.predictions()))
                     .stream()
                     .flatMap(List::stream)
                     .toList();
+            first = tried.isEmpty() ? predictions : first;
             Scores scores = Scores.of(corpus.labels(), predictions, settings.seed(), Intervals.NONE);
             tried.add(new Tried(candidate, scores.accuracy(), scores.macroF1()));
+            if (scores.accuracy() > tried.get(best).accuracy() && leads(predictions, first, lead)) {
+                best = tried.size() - 1;
+            }
         }
-        Tried best = tried.stream()
-                .max(Comparator.comparingDouble(Tried::accuracy)) // a tie goes to the first
-                .orElseThrow();
-        return new Choice(tried, best.candidate());
+        return new Choice(tried, candidates.get(best));
+    }
+
+    /** Applies McNemar's statistic to the rows that exactly one candidate classifies correctly. */
+    private static boolean leads(List<Prediction> one, List<Prediction> other, double standardErrors) {
+        int wins = 0;
+        int losses = 0;
+        for (int i = 0; i < one.size(); i++) {
+            wins += other.get(i).isWrong() && !one.get(i).isWrong() ? 1 : 0;
+            losses += one.get(i).isWrong() && !other.get(i).isWrong() ? 1 : 0;
+        }
+        return wins - losses > standardErrors * Math.sqrt(wins + losses);
     }
 
     void writeTo(ArrayNode json) {

@@ -30,12 +30,12 @@ record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
                 CorpusReader.readCsv(folder.resolve(name + "-test.csv"), CsvColumns.USUAL));
     }
 
-    /** A fifth of the training rows, near-equal texts together: the first part of {@code parasift train}'s folds. */
+    /** Returns the five folds that {@code parasift train} uses. */
     Split fifths() {
         return Split.byText(train, FIFTHS, 1);
     }
 
-    /** As fastText's own tutorial prepares texts: lower case, punctuation by itself. */
+    /** Lower-cases a text and splits off punctuation, as in fastText's tutorial. */
     static String forFastText(String text) {
         return oneLine(PUNCTUATION.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" $1 "));
     }
@@ -44,7 +44,7 @@ record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
         return SPACE.matcher(text).replaceAll(" ").strip();
     }
 
-    /** Rows to learn from, in random order, their texts in the form that a program wants. */
+    /** Preprocesses and shuffles training rows. */
     static List<LabelledText> forTraining(List<Example> rows, UnaryOperator<String> form) {
         return LabelledText.shuffled(rows.stream()
                 .map(row -> new LabelledText(Competitor.oneWord(row.label()), form.apply(row.text())))

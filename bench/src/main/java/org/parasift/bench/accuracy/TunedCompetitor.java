@@ -19,20 +19,20 @@ import org.parasift.train.corpus.Split;
 
 /** A {@link Competitor} whose accuracy is measured; it may choose its settings, but on training rows only. */
 sealed interface TunedCompetitor {
-    /** Name for people. */
+    /** Returns the display name. */
     String name();
 
-    /** Trains and answers; the first result is the whole model, others are made of it. */
+    /** Trains and tests. The first result is the full model; any others are derived from it. */
     List<Result> run(TextDataset texts, Path folder, Consumer<String> say) throws IOException;
 
     /**
      * The accuracy of a model.
      *
-     * @param settings with which the model was trained
-     * @param chosen among what and how
-     * @param right test rows with the right label
-     * @param cpuSeconds of training, choosing included
-     * @param modelBytes size of the model's file
+     * @param settings the training settings
+     * @param chosen how the settings were selected
+     * @param right the number of correctly classified test rows
+     * @param cpuSeconds the CPU time of training, including selection
+     * @param modelBytes the size of the model file
      */
     record Result(String who, String settings, String chosen, int right, double cpuSeconds, long modelBytes) {}
 
@@ -78,7 +78,7 @@ sealed interface TunedCompetitor {
             return results;
         }
 
-        private static int right(Model model, List<Example> rows) {
+        static int right(Model model, List<Example> rows) {
             ParagraphClassifier classifier = ParagraphClassifier.of(model);
             return (int) rows.parallelStream()
                     .filter(row -> classifier.classifyText(row.text()).label().equals(row.label()))
@@ -86,7 +86,7 @@ sealed interface TunedCompetitor {
         }
     }
 
-    /** How a peer is given its texts. */
+    /** The preprocessing of the texts for a baseline. */
     enum TextForm {
         UNCHANGED("texts unchanged"),
         LOWER_CASE("lower case"),
@@ -108,14 +108,14 @@ sealed interface TunedCompetitor {
     }
 
     /**
-     * Another program. Of several settings each is tried without a fifth of the training rows, and the best is trained with all.
+     * An external baseline. Each setting is validated on a fifth of the training rows, and the best is trained on all.
      *
-     * @param program with some options
-     * @param grid options, separated by blanks; empty for the program's defaults
+     * @param program creates the program with the given options
+     * @param grid the settings, each with space-separated options; empty for the program's defaults
      */
     record Peer(String name, Function<List<String>, Competitor> program, TextForm form, List<String> grid)
             implements TunedCompetitor {
-        /** What a program got right, what its training took, and the size of its model. */
+        /** A program's correct predictions, training time and model size. */
         private record Answers(int right, double cpuSeconds, long modelBytes) {}
 
         @Override
@@ -152,7 +152,7 @@ sealed interface TunedCompetitor {
                     answers.modelBytes));
         }
 
-        /** Trains on some rows and answers others. */
+        /** Trains on some rows and tests on others. */
         private Answers ask(String settings, Path folder, List<Example> train, List<Example> asked) throws IOException {
             Competitor set = program.apply(settings.isEmpty() ? List.of() : List.of(settings.split(" ", -1)));
             Inputs inputs = Inputs.write(folder, TextDataset.forTraining(train, form::of));

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.train.io.IoMessages;
@@ -20,7 +21,8 @@ public final class MarkupOptions {
 
     @Option(
             names = "--text-only",
-            description = "Ignore the markup of web pages and classify their text (the default with -m).")
+            description = "Ignore the markup of web pages and classify their text (the default with -m, except for"
+                    + " models from train-topic).")
     private boolean textOnly;
 
     @Option(
@@ -34,7 +36,16 @@ public final class MarkupOptions {
 
     /** Validates the options and reads the markup model if a file is named. */
     public MarkupChoice read(ModelOption textModel) {
-        boolean ignored = textOnly || (file == null && !textModel.isBuiltIn());
+        return read(textModel.isBuiltIn());
+    }
+
+    /** Reads the options for a text model that may itself {@linkplain Model#usesMarkup ask for markup}. */
+    public MarkupChoice read(ModelOption textModel, Model model) {
+        return read(textModel.isBuiltIn() || model.usesMarkup());
+    }
+
+    private MarkupChoice read(boolean byDefault) {
+        boolean ignored = textOnly || (file == null && !byDefault);
         if (textOnly && (bodyOnly || file != null)) {
             throw usage("--text-only cannot be combined with " + (bodyOnly ? "--body-only" : "--markup-model"));
         }

@@ -22,13 +22,14 @@ import org.parasift.cli.command.labelling.AgreeCommand;
 import org.parasift.cli.command.labelling.LabelCommand;
 import org.parasift.cli.command.training.TrainCommand;
 import org.parasift.cli.command.training.TrainMarkupCommand;
+import org.parasift.cli.command.training.TrainTopicCommand;
 import org.parasift.cli.output.Console;
 
 /** Lists and creates the commands. */
 public final class Verbs {
     /** All commands, in the order of the help. */
     public static final List<String> NAMES = List.of(("clean classify explain restore train evaluate compare tune"
-                    + " label agree adapt train-markup inspect spark bench help completion man")
+                    + " label agree adapt train-topic train-markup inspect spark bench help completion man")
             .split(" ", -1));
 
     /** Commands that describe other commands. */
@@ -76,6 +77,7 @@ public final class Verbs {
     public static Callable<Integer> verb(String name, Console console) {
         return switch (name) {
             case "train" -> new TrainCommand().on(console);
+            case "train-topic" -> new TrainTopicCommand().on(console);
             case "train-markup" -> new TrainMarkupCommand().on(console);
             case "label" -> new LabelCommand().on(console);
             case "agree" -> new AgreeCommand().on(console);

@@ -128,7 +128,7 @@ public final class TrainingText {
 
     /** Lists the compared settings and marks the chosen ones. */
     private static String table(Choice choice) {
-        StringBuilder text = new StringBuilder("tried     accuracy  macro F1\n");
+        StringBuilder text = new StringBuilder("tried     accuracy  macro F1  (before calibration)\n");
         for (Choice.Tried one : choice.tried()) {
             text.append(String.format(
                     Locale.ROOT,

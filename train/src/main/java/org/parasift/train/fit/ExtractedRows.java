@@ -8,16 +8,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.classify.Model;
+import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Sure;
 
 /**
  * Labelled rows whose features are extracted once and reused to train on different subsets, such as cross-validation
  * folds. Training on a subset gives the same model, bit for bit, as {@link Fitter#fit} on those rows. Thread-safe.
+ *
+ * <p>If single texts are trained with pretrained vectors, the name of each label is an additional row of that label. With eight
+ * rows per label, a name such as {@code Sports} is a useful example; with many, it has no effect.
  */
 public final class ExtractedRows {
+    private static final Pattern WORD_BREAK = Pattern.compile("[^\\p{L}\\p{M}]+|(?<=\\p{Ll})(?=\\p{Lu})");
+
     private final List<Example> examples;
+    private final List<Example> labelRows;
     private final FeatureRecipe recipe;
     private final FeatureMatrix counts;
 
@@ -33,7 +44,8 @@ public final class ExtractedRows {
      * @param recipe the features to extract
      */
     public ExtractedRows(List<Example> examples, FeatureRecipe recipe) {
-        this.examples = List.copyOf(examples);
+        this.labelRows = labelRows(examples, recipe);
+        this.examples = withLabelRows(examples);
         this.recipe = recipe;
         this.counts = MatrixExtractor.counts(this.examples, labels(examples), recipe);
         for (int r = 0; r < this.examples.size(); r++) {
@@ -91,14 +103,37 @@ public final class ExtractedRows {
      * @return the model
      */
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
-        Optional<BoostedTrainer.Trained> trees = boosted(part, trainer);
+        List<Example> subset = withLabelRows(part);
+        Optional<BoostedTrainer.Trained> trees = boosted(subset, trainer);
         if (trees.isPresent()) {
             return trees.get().model();
         }
-        int[] chosen = part.stream().mapToInt(numbers::get).toArray();
-        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(part, counts.part(chosen, labels(part)), recipe);
+        int[] chosen = subset.stream().mapToInt(numbers::get).toArray();
+        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(subset, counts.part(chosen, labels(subset)), recipe);
         return LinearExport.model(
                 LinearTrainer.trained(trainer, rows.rows(), seed).fit(), rows, recipe);
+    }
+
+    /** Converts labels such as {@code SciTech} or {@code middle_east} to rows. Codes such as {@code 1} or {@code B} get none. */
+    private static List<Example> labelRows(List<Example> examples, FeatureRecipe recipe) {
+        if (recipe.families().stream().noneMatch(FeatureFamily.Vectors.class::isInstance)
+                || examples.stream().anyMatch(row -> row.article().paragraphs().size() > 1)) {
+            return List.of();
+        }
+        List<Example> rows = new ArrayList<>();
+        for (String label : labels(examples)) {
+            String words = WORD_BREAK.matcher(label).replaceAll(" ").strip();
+            if (words.length() > 1) {
+                rows.add(new Example(Article.of("label " + label, List.of(words)), 0, label, "", Sure.YES, "", 0));
+            }
+        }
+        return rows;
+    }
+
+    private List<Example> withLabelRows(List<Example> rows) {
+        List<String> labels = labelRows.isEmpty() ? List.of() : labels(rows);
+        return Stream.concat(rows.stream(), labelRows.stream().filter(row -> labels.contains(row.label())))
+                .toList();
     }
 
     private Optional<BoostedTrainer.Trained> boosted(List<Example> rows, TrainerSpec trainer) {

@@ -20,17 +20,6 @@ import org.junit.jupiter.api.io.TempDir;
 class TutorialTest {
     private static final Path PROJECT = Path.of(System.getProperty("parasift.root", ".."));
     private static final String PROGRAM = """
-            import java.nio.file.Path;
-            import java.util.List;
-            import org.parasift.features.FeatureRecipe;
-            import org.parasift.text.Article;
-            import org.parasift.train.corpus.*;
-            import org.parasift.train.tribuo.*;
-            import org.tribuo.*;
-            import org.tribuo.classification.Label;
-            import org.tribuo.classification.evaluation.LabelEvaluator;
-            import org.tribuo.classification.sgd.linear.LogisticRegressionTrainer;
-            import org.tribuo.data.text.impl.TextFeatureExtractorImpl;
             public class Tutorial {
                 public static void run(Path project, Path folder, List<Object> printed) throws Exception { CODE }
             }
@@ -46,7 +35,10 @@ class TutorialTest {
                 .replace("Path.of(\"seeds\")", "project.resolve(\"seeds\")")
                 .replace("Path.of(", "folder.resolve(")
                 .replace("System.out.println(", "printed.add(");
-        Path source = Files.writeString(folder.resolve("Tutorial.java"), PROGRAM.replace("CODE", code));
+        int body = code.indexOf('\n', code.lastIndexOf("import "));
+        Path source = Files.writeString(
+                folder.resolve("Tutorial.java"),
+                code.substring(0, body) + PROGRAM.replace("CODE", code.substring(body)));
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
         int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors, "-proc:none", source.toString());
         assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();

@@ -79,8 +79,8 @@ public final class ClassifyCommand extends BaseCommand {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
-        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
+        MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         rules = phrases.rules();
         rescue = rescueOptions.read();

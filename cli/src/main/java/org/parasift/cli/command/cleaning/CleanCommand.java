@@ -211,8 +211,8 @@ public final class CleanCommand extends BaseCommand {
         check(
                 !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
                 "--report - requires all other output to go to files");
-        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
+        MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         PhraseOptions.Phrases rules = phrases.rules();
         rescue = rescueOptions.read();

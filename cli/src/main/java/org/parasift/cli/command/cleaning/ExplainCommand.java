@@ -90,8 +90,8 @@ public final class ExplainCommand extends BaseCommand {
 
     @Override
     protected int run() throws IOException {
-        MarkupChoice pages = markup.read(model);
         Model read = model.read(console);
+        MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         int[] code = {ExitCode.DONE};

@@ -1,16 +1,20 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.VectorTable;
 import org.parasift.train.Choice;
+import org.parasift.train.DefaultSettings;
+import org.parasift.train.Recipes;
 import org.parasift.train.TrainRun;
+import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
@@ -42,17 +46,44 @@ final class CandidateOptions {
             names = "--recipe",
             paramLabel = "RECIPE",
             converter = Recipe.class,
-            description = "Features to extract: articles, texts, or a recipe file (default: chosen from the data)."
-                    + " Repeat the option to select the best by cross-validation.")
+            description =
+                    "Features to extract: articles, texts or words, each optionally with +vectors, or a recipe"
+                            + " file (default: chosen from the data). Repeat the option to select the best by cross-validation.")
     private List<NamedRecipe> recipes = List.of();
 
-    /** Returns every combination of a trainer and a recipe. */
+    /** Returns the settings to compare on some data: those that the options name, or else the defaults. */
+    List<Choice.Candidate> all(Corpus corpus, Optional<VectorTable> vectors) {
+        if (isDefault()) {
+            return DefaultSettings.candidates(corpus, vectors);
+        }
+        String usual = corpus.plain() ? "texts" : "articles";
+        List<Choice.Candidate> all = new ArrayList<>();
+        for (Choice.Candidate candidate : all()) {
+            FeatureRecipe recipe = candidate.recipe().orElseGet(() -> TrainRun.usualRecipe(corpus.plain()));
+            String name = candidate.recipe().isPresent() ? candidate.name() : usual;
+            boolean named = Recipes.named(name).isPresent();
+            if (vectors.isPresent() || (named && name.endsWith(Recipes.WITH_VECTORS))) {
+                boolean signed = !(candidate.trainer() instanceof TrainerSpec.NaiveBayes);
+                recipe = Recipes.withVectors(recipe, vectors.orElseGet(VectorTable::builtIn), signed);
+                name += named && !name.endsWith(Recipes.WITH_VECTORS) ? Recipes.WITH_VECTORS : "";
+            }
+            all.add(new Choice.Candidate(candidate.trainer(), Optional.of(recipe), name));
+        }
+        return all;
+    }
+
+    /** Returns whether the user named no trainer and no recipe. */
+    boolean isDefault() {
+        return trainers.isEmpty() && configured.isEmpty() && recipes.isEmpty();
+    }
+
+    /** Returns every combination of a named trainer and a named recipe. */
     List<Choice.Candidate> all() {
         List<TrainerSpec> named = Stream.concat(
                         trainers.stream().flatMap(some -> some.all().stream()), configured.stream())
                 .toList();
         List<TrainerSpec> specs = named.isEmpty() ? List.of(TrainerSpec.USUAL) : named;
-        return (recipes.isEmpty() ? List.of(new NamedRecipe("usual", Optional.empty())) : recipes)
+        return (recipes.isEmpty() ? List.of(new NamedRecipe("", Optional.empty())) : recipes)
                 .stream()
                         .flatMap(recipe -> specs.stream()
                                 .map(trainer -> new Choice.Candidate(trainer, recipe.recipe(), recipe.name())))
@@ -91,15 +122,12 @@ final class CandidateOptions {
         @Override
         public NamedRecipe convert(String value) {
             try {
-                FeatureRecipe recipe =
-                        switch (value) {
-                            case "articles" -> TrainRun.usualRecipe(false);
-                            case "texts" -> TrainRun.usualRecipe(true);
-                            default -> FeatureRecipe.parse(Files.readString(Path.of(value), StandardCharsets.UTF_8));
-                        };
-                return new NamedRecipe(value, Optional.of(recipe));
+                Optional<FeatureRecipe> named = Recipes.named(value);
+                return new NamedRecipe(
+                        value,
+                        named.isPresent() ? named : Optional.of(FeatureRecipe.parse(Files.readString(Path.of(value)))));
             } catch (IOException e) {
-                throw new TypeConversionException("recipe '" + value + "' (expected articles, texts or a file)");
+                throw new TypeConversionException("recipe '" + value + "' (expected articles, texts, words or a file)");
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(value + ": " + e.getMessage());
             }

@@ -37,7 +37,8 @@ import picocli.CommandLine.Parameters;
         name = "train",
         header = "Trains a model on labelled data.",
         description = "For articles labelled on-topic and spam, cross-validates the fine-tuned built-in model against a"
-                + " model trained from scratch and writes the better one. Other data is trained from scratch.",
+                + " model trained from scratch and writes the better one. Other data is trained from scratch,"
+                + " with pretrained vectors if it has up to 5,000 rows and they help.",
         footer = """
 
                 Examples:
@@ -52,7 +53,7 @@ import picocli.CommandLine.Parameters;
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS =
-            List.of("--trainer", "--trainer-config", "--recipe", "--compact", "--preset", "--shipped");
+            List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--compact", "--preset", "--shipped");
 
     /** Options that apply only to fine-tuning. */
     private static final List<String> BASE_OPTIONS = List.of("--model", "--any-subject", "--subject-threshold");
@@ -64,8 +65,9 @@ public final class TrainCommand extends BaseCommand {
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "MODEL.psm",
-            description = "Model file, or - for standard output (default: model/parasift.psm). The manifest and metrics"
-                    + " are written next to it as JSON, except with --preset and --shipped.")
+            description = "Model file, or - for standard output (default: model/parasift.psm, inside the checkout"
+                    + " if run from one). The manifest and metrics are written next to it as JSON, except"
+                    + " with --preset and --shipped.")
     private @Nullable Path output;
 
     @Mixin
@@ -90,6 +92,9 @@ public final class TrainCommand extends BaseCommand {
 
     @Mixin
     private final CandidateOptions candidates = new CandidateOptions();
+
+    @Mixin
+    private final VectorsOption vectors = new VectorsOption();
 
     @Option(
             names = "--compact",
@@ -159,7 +164,8 @@ public final class TrainCommand extends BaseCommand {
             check(
                     shipped == null || (preset == null && data == null),
                     "--shipped cannot be combined with --preset or DATA");
-            check(!report.isWanted(), "--report cannot be combined with --preset or --shipped");
+            Optional<String> unused = given(List.of("--report", "--vectors"));
+            check(unused.isEmpty(), unused.orElse("") + " cannot be combined with --preset or --shipped");
             if (shipped != null) {
                 new ShippedTraining(console, seed).run(shipped, output("news.psm"));
             } else {
@@ -172,7 +178,7 @@ public final class TrainCommand extends BaseCommand {
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
         Path to = output("parasift.psm");
         if (TribuoTraining.applies(candidates.all(), to)) {
-            return TribuoTraining.run(this, columns, candidates.all(), settings(from, to));
+            return TribuoTraining.run(this, columns, vectors, candidates.all(), settings(from, to));
         }
         if (!modelOut) {
             train(settings(from, to));
@@ -221,7 +227,7 @@ public final class TrainCommand extends BaseCommand {
             Corpus corpus = columns.read(console, settings.data()).trainable();
             run = fineTunes(corpus)
                     ? new FineTuneTraining(console, base, progress, toFile).run(corpus, settings)
-                    : new ScratchTraining(candidates.all(), progress, toFile).run(corpus, settings);
+                    : new ScratchTraining(candidates, vectors.read(console), progress, toFile).run(corpus, settings);
         }
         console.describe(run.summary(), !toFile || report.instead());
         if (report.isWanted()) {

@@ -3,19 +3,23 @@ package org.parasift.cli.command.training;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.ScoreTable;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.train.CalibrationMethod;
 import org.parasift.train.Choice;
+import org.parasift.train.Recipes;
 import org.parasift.train.TrainRun;
 import org.parasift.train.TribuoRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
+import org.parasift.train.tribuo.CorpusDataSource;
 
 /** Implements {@code train} for models that are saved in Tribuo's format. */
 final class TribuoTraining {
@@ -32,7 +36,12 @@ final class TribuoTraining {
     }
 
     /** Trains and saves the model, and returns the exit code. */
-    static int run(BaseCommand command, DataOptions data, List<Choice.Candidate> candidates, TrainRun.Settings given)
+    static int run(
+            BaseCommand command,
+            DataOptions data,
+            VectorsOption vectors,
+            List<Choice.Candidate> candidates,
+            TrainRun.Settings given)
             throws IOException {
         String conflict = "a model saved in Tribuo's format does not support ";
         command.check(candidates.size() == 1, conflict + "comparing several trainers or recipes in one run");
@@ -49,18 +58,22 @@ final class TribuoTraining {
             String replaced = command.guard.conflict(output).orElse("");
             command.check(replaced.isEmpty(), output + " would overwrite " + replaced + " (choose another name)");
         }
+        Corpus corpus = data.read(command.console, given.data());
+        Optional<FeatureRecipe> recipe = vectors.read(command.console)
+                .map(table -> Recipes.withVectors(
+                        given.recipe().orElseGet(() -> CorpusDataSource.defaultRecipe(corpus)), table, true))
+                .or(given::recipe);
         TrainRun.Settings settings = new TrainRun.Settings(
                 given.data(),
                 given.columns(),
                 given.lenient(),
-                given.recipe(),
+                recipe,
                 given.trainer(),
                 given.seed(),
                 given.bySite(),
                 0,
                 CalibrationMethod.NONE,
                 output);
-        Corpus corpus = data.read(command.console, given.data());
         TribuoRun.Result result;
         try (ProgressBar progress = new ProgressBar(command.console, false)) {
             result = TribuoRun.run(corpus, settings, (what, done, of) -> progress.step((double) done / of, what));

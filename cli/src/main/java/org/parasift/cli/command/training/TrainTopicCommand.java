@@ -1,0 +1,175 @@
+package org.parasift.cli.command.training;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
+import org.parasift.classify.TopicModel;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.output.ScoreTable;
+import org.parasift.features.VectorTable;
+import org.parasift.io.Documents;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.eval.Binomial;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.topic.OwnTopicTraining;
+import org.parasift.train.topic.TopicExample;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Trains a topic filter on a user's articles. */
+@Command(
+        name = "train-topic",
+        header = "Trains a model that keeps articles on your own topic.",
+        description =
+                "Replaces geopolitics with the topic of your examples. The result is a complete model for -m, which"
+                        + " still removes boilerplate from text and web pages. About 20 articles on the topic and 20 on others are"
+                        + " enough to start.",
+        footer = """
+
+                Examples:
+                  parasift train-topic examples.csv -o sahel.psm
+                  parasift train-topic sahel/ other/ -o sahel.psm
+                  parasift train-topic news.jsonl --label-column section --topic sport -o sport.psm""")
+public final class TrainTopicCommand extends BaseCommand {
+    private static final double TWO_SIDED_95 = 0.975;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "DATA",
+            description =
+                    "Whole articles with labels, in any form that train reads. With OTHER, a folder or file of on-topic articles in any form that clean reads.")
+    private String data = "";
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "OTHER",
+            description = "A folder or file of articles on other topics.")
+    private @Nullable String other;
+
+    @Option(
+            names = {"-o", "--output"},
+            converter = OptionValues.ModelPath.class,
+            paramLabel = "MODEL.psm",
+            description = "Model file, or - for standard output (default: topic.psm).")
+    private Path output = Path.of("topic.psm");
+
+    @Option(
+            names = {"-m", "--model"},
+            paramLabel = "MODEL",
+            description = "Model that removes the boilerplate, such as a fine-tuned one (default: built-in).")
+    private @Nullable Path model;
+
+    @Option(
+            names = "--topic",
+            paramLabel = "NAME",
+            description =
+                    "Name of the topic and, in labelled data, the label of its articles (default: from the labels or the name of the output).")
+    private @Nullable String topic;
+
+    @Option(
+            names = "--recall",
+            paramLabel = "P",
+            description = "Fraction of on-topic articles to aim to keep; lower values drop more (default: 0.99).")
+    private double recall = 0.99;
+
+    @Mixin
+    private final VectorsOption vectors = new VectorsOption();
+
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
+    private long seed = 1;
+
+    @Mixin
+    private final DataOptions columns = new DataOptions();
+
+    @Override
+    protected int run() throws IOException {
+        check(recall > 0 && recall < 1, "--recall " + recall + " (expected above 0 and below 1)");
+        check(topic == null || !topic.isBlank(), "--topic requires a name");
+        ModelOption base = new ModelOption(model);
+        Model news = base.isBuiltIn() ? base.readNews(console).withBuiltInMarkup() : base.readNews(console);
+        String stem = String.valueOf(output.getFileName()).replaceFirst("\\.psm$", "");
+        String name = topic != null ? topic : OptionValues.isDash(output) || stem.equals("topic") ? "your topic" : stem;
+        List<TopicExample> examples = new ArrayList<>();
+        String source = data;
+        if (other == null) {
+            Corpus corpus = columns.read(console, Path.of(data)).trainable();
+            String label = onTopicLabel(corpus, name);
+            name = topic == null && TopicExample.namesTopic(label) ? label : name;
+            examples.addAll(TopicExample.of(corpus, label));
+            source += ", label " + label;
+        } else {
+            read(data, true, examples);
+            read(other, false, examples);
+        }
+        VectorTable table = vectors.read(console).orElseGet(VectorTable::builtIn);
+        OwnTopicTraining.Result result = new OwnTopicTraining(news, name, table, recall, seed).run(examples);
+        console.describe(
+                summary(source, result) + ModelOutput.write(console, result.model(), output),
+                OptionValues.isDash(output));
+        return ExitCode.DONE;
+    }
+
+    private String onTopicLabel(Corpus corpus, String name) {
+        List<String> labels = corpus.labels();
+        return TopicExample.onTopicLabel(labels, name)
+                // A name that matches no label is probably misspelled, unless the labels name no topic.
+                .filter(label -> topic == null
+                        || !TopicExample.namesTopic(label)
+                        || FieldNames.plain(label).equals(FieldNames.plain(name)))
+                .orElseThrow(() -> new InputException(
+                        corpus.file(),
+                        0,
+                        "the labels " + String.join(", ", labels.subList(0, Math.min(20, labels.size())))
+                                + (labels.size() > 20 ? " and more" : ""),
+                        "--topic with the one that marks on-topic articles"));
+    }
+
+    private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
+        ReadOptions options = ReadOptions.DEFAULT
+                .withFormat(columns.from().orElse(null))
+                .withEncoding(columns.encoding().orElse(null))
+                .withLenient(columns.lenient())
+                .withLargestRecord(columns.largestRecord)
+                .withText(columns.text)
+                .withArticle(columns.article())
+                .withParagraph(columns.paragraph())
+                .withJoined(true);
+        try (Documents documents = Documents.open(List.of(source), options, console.in())) {
+            UnlabelledArticles.read(
+                    console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));
+        }
+    }
+
+    private static String summary(String source, OwnTopicTraining.Result result) {
+        TopicModel filter = result.model().topicModel().orElseThrow();
+        StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
+                + "held out  5 folds; near-duplicate articles stay together\n\n"
+                + "on-topic articles kept      " + fraction(result.kept(), result.onTopic())
+                + "off-topic articles dropped  " + fraction(result.dropped(), result.offTopic())
+                + "\nthreshold " + String.format(Locale.ROOT, "%.4f", filter.threshold())
+                + "; change it with --topic-threshold\n");
+        result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
+        return text.toString();
+    }
+
+    private static String fraction(int count, int total) {
+        Scores.Interval interval = new Scores.Interval(
+                Binomial.lowerBound(count, total, TWO_SIDED_95), Binomial.upperBound(count, total, TWO_SIDED_95));
+        return count + " of " + total + ", recall " + ScoreTable.withInterval((double) count / total, interval) + "\n";
+    }
+}

@@ -1,0 +1,30 @@
+package org.parasift.cli.command.training;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.output.Console;
+import org.parasift.features.VectorTable;
+import org.parasift.train.vectors.VectorFile;
+import picocli.CommandLine.Option;
+
+/** The option that selects pretrained word vectors. */
+final class VectorsOption {
+    @Option(
+            names = "--vectors",
+            paramLabel = "FILE",
+            description =
+                    "Pretrained word vectors to use: a word2vec or fastText text file, which is then stored in the"
+                            + " model, or built-in.")
+    private @Nullable Path file;
+
+    /** Reads the table, if the option is given. */
+    Optional<VectorTable> read(Console console) throws IOException {
+        if (file == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                file.toString().equals("built-in") ? VectorTable.builtIn() : VectorFile.read(file, console::complain));
+    }
+}

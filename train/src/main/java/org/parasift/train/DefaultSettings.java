@@ -1,0 +1,55 @@
+package org.parasift.train;
+
+import java.util.List;
+import java.util.Optional;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.VectorTable;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.fit.TrainerSpec;
+
+/**
+ * Selects the trainer and recipe when the user names neither.
+ *
+ * <p>The default trainer is fast on large data, but on few rows its five unregularized epochs fit the rows that come first, and
+ * word pairs that occur once dilute the words. Small data is therefore solved exactly, with pretrained vectors. Cross-validation
+ * on a few dozen rows is too noisy to rank close candidates, so another one must be clearly better to replace that.
+ */
+public final class DefaultSettings {
+    /** Data with more rows or characters gets the fast default without a comparison. */
+    private static final int MAX_ROWS = 5_000;
+
+    private static final long MAX_CHARS = 8_000_000;
+
+    private static final TrainerSpec EXACT = TrainerSpec.parse("liblinear(cost=30)");
+
+    private DefaultSettings() {}
+
+    /**
+     * Lists the settings to compare, the preferred one first.
+     *
+     * @param corpus the labelled data
+     * @param vectors the table that the user asked for, which every candidate then uses
+     * @return the candidates for {@link Choice#preferringFirst}
+     */
+    public static List<Choice.Candidate> candidates(Corpus corpus, Optional<VectorTable> vectors) {
+        String name = corpus.plain() ? "texts" : "articles";
+        FeatureRecipe recipe = TrainRun.usualRecipe(corpus.plain());
+        Choice.Candidate fast = new Choice.Candidate(TrainerSpec.USUAL, Optional.of(recipe), name);
+        // With on-topic and spam, layout matters more than meaning, and fine-tuning is the method for few labels.
+        if (vectors.isEmpty() && (FineTuneRun.supports(corpus) || !isSmall(corpus))) {
+            return List.of(fast);
+        }
+        FeatureRecipe combined = Recipes.withVectors(recipe, vectors.orElseGet(VectorTable::builtIn), true);
+        Choice.Candidate first = new Choice.Candidate(EXACT, Optional.of(combined), name + Recipes.WITH_VECTORS);
+        return vectors.isPresent()
+                ? List.of(first)
+                : List.of(first, new Choice.Candidate(EXACT, Recipes.named("words"), "words"), fast);
+    }
+
+    private static boolean isSmall(Corpus corpus) {
+        List<Example> rows = corpus.counted();
+        return rows.size() <= MAX_ROWS
+                && rows.stream().mapToLong(row -> row.text().length()).sum() <= MAX_CHARS;
+    }
+}

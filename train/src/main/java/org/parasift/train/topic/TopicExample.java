@@ -1,0 +1,116 @@
+package org.parasift.train.topic;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.WebPage;
+import org.parasift.io.document.Document;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.io.FieldNames;
+
+/**
+ * A whole article that a user labelled.
+ *
+ * @param article the article, including its boilerplate
+ * @param title its title, or an empty string
+ * @param page its markup, if it is a web page
+ * @param onTopic whether it is about the user's topic
+ */
+public record TopicExample(Article article, String title, Optional<WebPage> page, boolean onTopic) {
+    /** Labels that mark on-topic articles without naming the topic, as {@link FieldNames#plain} returns them. */
+    private static final Set<String> POSITIVE =
+            Set.of("ontopic", "yes", "true", "1", "relevant", "positive", "pos", "keep", "on");
+
+    private static final Set<String> NEGATIVE = Set.of(
+            "offtopic",
+            "no",
+            "false",
+            "0",
+            "irrelevant",
+            "notrelevant",
+            "negative",
+            "neg",
+            "drop",
+            "off",
+            "other",
+            "others",
+            "spam");
+
+    /**
+     * Converts a record that was read as for cleaning.
+     *
+     * @param document the record
+     * @param onTopic whether it is about the topic
+     * @return the example
+     */
+    public static TopicExample of(Document.Text document, boolean onTopic) {
+        Optional<WebPage> page = document.origin().page();
+        String title = document.title().isEmpty()
+                ? page.map(own -> own.metadata().title()).orElse("")
+                : document.title();
+        return new TopicExample(document.article(), title, page, onTopic);
+    }
+
+    /**
+     * Converts labelled data. If its rows are paragraphs, one with the label makes the article on-topic, and an article that has
+     * none is skipped unless all its paragraphs are labelled.
+     *
+     * @param corpus the labelled data
+     * @param label the label of on-topic articles; all other labels are off-topic
+     * @return the examples
+     */
+    public static List<TopicExample> of(Corpus corpus, String label) {
+        List<TopicExample> examples = new ArrayList<>();
+        Example.byArticle(corpus.counted()).forEach((id, rows) -> {
+            Example first = rows.get(0);
+            boolean onTopic = rows.stream().anyMatch(row -> row.label().equals(label));
+            if (onTopic || rows.size() == first.article().paragraphs().size()) {
+                Article article = corpus.plain() ? ParagraphSplitter.split(id, first.text()) : first.article();
+                examples.add(new TopicExample(article, first.metadata().title(), Optional.empty(), onTopic));
+            }
+        });
+        return examples;
+    }
+
+    /**
+     * Finds the label of on-topic articles: the topic's name, a label such as {@code yes}, or the only one that is not like {@code
+     * other}.
+     *
+     * @param labels the labels of the data
+     * @param name the name of the topic
+     * @return the label, or empty if it is ambiguous
+     */
+    public static Optional<String> onTopicLabel(List<String> labels, String name) {
+        Stream<Predicate<String>> rules =
+                Stream.of(FieldNames.plain(name)::equals, POSITIVE::contains, label -> !NEGATIVE.contains(label));
+        return rules.map(rule -> labels.stream()
+                        .filter(label -> rule.test(FieldNames.plain(label)))
+                        .toList())
+                .filter(matches -> matches.size() == 1)
+                .map(matches -> matches.get(0))
+                .findFirst();
+    }
+
+    /**
+     * Checks whether a label can serve as the name of a topic.
+     *
+     * @param label the label of on-topic articles
+     * @return false for labels such as {@code yes}
+     */
+    public static boolean namesTopic(String label) {
+        return !POSITIVE.contains(FieldNames.plain(label));
+    }
+
+    /** Supplies the title and markup to a classifier, as cleaning does. */
+    ParagraphClassifier configure(ParagraphClassifier classifier) {
+        ParagraphClassifier titled = classifier.withTitle(title);
+        return page.map(titled::forPage).orElse(titled);
+    }
+}
