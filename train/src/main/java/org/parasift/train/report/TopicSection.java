@@ -112,7 +112,8 @@ final class TopicSection {
     View view(TopicModel model, RerunCommand command) {
         long exempted = Arrays.stream(exempt).sum();
         boolean reviews = model.review() > model.threshold();
-        return View.of("dropped", Figures.count(dropped.count))
+        return View.of("topicName", model.name())
+                .and("dropped", Figures.count(dropped.count))
                 .and("review", Figures.count(review.count))
                 .and("onTopic", Figures.count(onTopic))
                 .and("exempt", exempted == 0 ? "" : Figures.count(exempted))

@@ -195,7 +195,8 @@ public final class ExplainCommand extends BaseCommand {
                         ? "; drop below " + filter.threshold() + ", review below " + filter.review()
                         : "; the topic filter is disabled")
                 + "\n");
-        text.append('\n');
+        List<Reason> words = classifier.explainTopic(document.article());
+        contributions(text, words, sum(words), filter.name());
     }
 
     private static String describe(Verdict verdict, DecisionPolicy policy) {
@@ -211,22 +212,29 @@ public final class ExplainCommand extends BaseCommand {
         if (!facts.isEmpty()) {
             text.append("context: " + String.join("; ", facts) + "\n");
         }
-        List<Reason> rest = new ArrayList<>(why.reasons());
-        for (Reason reason : why.strongest(reasons)) {
-            rest.remove(reason);
-            String words = MarkupWording.of(reason).orElseGet(() -> Wording.of(reason));
-            String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
-            text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
-        }
-        if (!rest.isEmpty()) {
-            double sum = rest.stream().mapToDouble(Reason::contribution).sum();
-            text.append(Figures.line(Figures.signed(sum), Figures.count(rest.size(), "weaker contribution")));
-        }
         // The second stage scores boilerplate and text from unrelated articles together.
         boolean both = why.output() == 0 && read.secondTrees().isPresent();
         boolean several = read.link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
-        text.append(Figures.line(Figures.signed(why.score()), "score for " + why.label() + takenFor));
-        text.append('\n');
+        contributions(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
+    }
+
+    /** Lists the first of the sorted contributions, the sum of the others, and the score. */
+    private void contributions(StringBuilder text, List<Reason> sorted, double score, String label) {
+        int shown = Math.min(reasons, sorted.size());
+        for (Reason reason : sorted.subList(0, shown)) {
+            String words = MarkupWording.of(reason).orElseGet(() -> Wording.of(reason));
+            String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
+            text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
+        }
+        if (shown < sorted.size()) {
+            double rest = sum(sorted.subList(shown, sorted.size()));
+            text.append(Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
+        }
+        text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
+    }
+
+    private static double sum(List<Reason> contributions) {
+        return contributions.stream().mapToDouble(Reason::contribution).sum();
     }
 }
