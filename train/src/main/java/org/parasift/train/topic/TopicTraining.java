@@ -26,7 +26,7 @@ public final class TopicTraining {
     private static final double THRESHOLD = 0.25;
 
     /** The probability of the topic below which an article is marked for review. */
-    private static final double REVIEW = 0.6;
+    private static final double REVIEW = 0.7;
 
     /** The languages other than English in which the vectors were shown to transfer the topic. */
     private static final List<String> LANGUAGES =
@@ -38,7 +38,10 @@ public final class TopicTraining {
     /** Added to the log-odds of geopolitics in other languages, where there is no second model to confirm a drop. */
     private static final double MARGIN = 0.5;
 
-    /** The same for a user's topic, whose transfer to other languages has not been measured. */
+    /** Added to the margin for Japanese, where foreign news in the development set scores much lower. */
+    private static final double JAPANESE_MARGIN = 1.5;
+
+    /** The same as {@link #MARGIN} for a user's topic, whose transfer to other languages has not been measured. */
     private static final double OWN_TOPIC_MARGIN = 1;
 
     /** Balances the classes of the English data approximately. */
@@ -148,6 +151,7 @@ public final class TopicTraining {
     private static Map<String, Double> margins(double margin) {
         Map<String, Double> margins = new TreeMap<>(Map.of(LanguageIdentifier.ENGLISH, margin));
         LANGUAGES.forEach(language -> margins.put(language, margin));
+        margins.put("ja", margin + JAPANESE_MARGIN);
         return margins;
     }
 
