@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
 @Command(
         name = "topic",
         header = "Measures how well the topic model separates geopolitics from other news.",
-        description = "Counts the articles that are dropped, marked for review and kept, by section and by threshold."
-                + " Prints the report and writes topic.md, topic.json and topic.html.",
+        description =
+                "Counts the articles that are dropped, marked for review and kept, by section, threshold and language."
+                        + " Prints the report and writes topic.md, topic.json and topic.html.",
         sortOptions = false,
         footer = {
             "",
@@ -37,7 +38,8 @@ final class TopicCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Path data = options.data(TopicData.DEVELOPMENT, TopicRun.RECENT, TopicRun.OLDER);
+        Path data = options.data(
+                TopicData.DEVELOPMENT, TopicData.MULTILINGUAL_DEVELOPMENT, TopicRun.RECENT, TopicRun.OLDER);
         Model measured = model == null ? ParagraphClassifier.builtIn().model() : ModelFile.read(model);
         RunInfo info = RunInfo.here("topic", Reports.root(), "", "", "");
         options.write(

@@ -62,15 +62,16 @@ public final class TopicRun {
     public ScoreReport run(Path data, Path labels) throws IOException {
         TopicData development = TopicData.development(data);
         SortedMap<String, String> hashes = new TreeMap<>(development.hashes());
-        List<Result> results = development.articles().stream()
-                .map(article -> new Result(article, topic(article.title(), article.text())))
-                .toList();
+        List<Result> results = classify(development);
+        TopicData multilingual = TopicData.multilingualDevelopment(data);
+        hashes.putAll(multilingual.hashes());
         List<Table> tables = List.of(
                 byLabel(results),
                 bySection(results),
                 byThreshold(results),
                 checks(data, labels, hashes),
-                byInput(results));
+                byInput(results),
+                byLanguage(classify(multilingual)));
         List<Topic> other = topics(results, TopicLabel.OTHER);
         List<Topic> geopolitics = topics(results, TopicLabel.GEOPOLITICS);
         long sites = results.stream()
@@ -87,6 +88,12 @@ public final class TopicRun {
                         other.size(),
                         count(geopolitics, Topic.Status.OFF_TOPIC),
                         geopolitics.size()));
+    }
+
+    private List<Result> classify(TopicData data) {
+        return data.articles().stream()
+                .map(article -> new Result(article, topic(article.title(), article.text())))
+                .toList();
     }
 
     private Topic topic(String title, String text) {
@@ -128,7 +135,7 @@ public final class TopicRun {
             }
             rows.add(row);
         }
-        String text = "Articles dropped at each value of `--subject-threshold`.";
+        String text = "Articles dropped at each value of `--topic-threshold`.";
         return new Table("By threshold", text, "Threshold | Geopolitics | Borderline | Other", rows);
     }
 
@@ -175,6 +182,30 @@ public final class TopicRun {
             }
         }
         return new Table("Without a title", "The articles of `topics-dev` again.", "Input | Label | " + COUNTS, rows);
+    }
+
+    private static Table byLanguage(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        results.stream()
+                .collect(
+                        Collectors.groupingBy(result -> result.article().language(), TreeMap::new, Collectors.toList()))
+                .forEach((language, some) -> rows.add(languageRow(language, some)));
+        rows.add(languageRow("all", results));
+        String text = "The articles of `multi-dev`, which were never trained on but set the margin for other languages."
+                + " Some were selected by their headline and are easier. Articles that are not checked are kept.";
+        String columns = "Language | Geopolitics | Geopolitics dropped | Borderline | Borderline dropped | Other"
+                + " | Other dropped | Not checked";
+        return new Table("By language", text, columns, rows);
+    }
+
+    private static List<Object> languageRow(String language, List<Result> results) {
+        List<Object> row = new ArrayList<>(List.of(language));
+        for (TopicLabel label : TopicLabel.values()) {
+            List<Topic> topics = topics(results, label);
+            row.addAll(List.of(topics.size(), count(topics, Topic.Status.OFF_TOPIC)));
+        }
+        row.add(count(results.stream().map(Result::topic).toList(), Topic.Status.NOT_CHECKED));
+        return row;
     }
 
     private static List<Topic> topics(List<Result> results, TopicLabel label) {

@@ -24,6 +24,8 @@ class TopicRunTest {
     private static final String WAR = "The rebels and the militia broke the ceasefire that was agreed in the spring.";
     private static final String SPORT = "The striker and the goalkeeper won the league for the first time in a decade.";
     private static final String UNKNOWN = "It was not clear on that day what would be done about the matter.";
+    private static final String RUSSIAN =
+            "Нападающий и вратарь выиграли чемпионат лиги по футболу, и это был первый титул для клуба за десять лет, а матч в финале стал для них лучшим.";
 
     @TempDir
     Path data;
@@ -38,6 +40,9 @@ class TopicRunTest {
                         json("geopolitics", SPORT),
                         json("borderline", UNKNOWN),
                         json("other", SPORT)));
+        Files.writeString(
+                data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT),
+                json("other", RUSSIAN).replace("{", "{\"language\":\"ru\","));
         String header = "article,paragraph,label,subject,text\n";
         Files.writeString(
                 data.resolve(TopicRun.RECENT),
@@ -52,15 +57,17 @@ class TopicRunTest {
                 .containsExactly("geopolitics 2 1 0 1", "borderline 1 0 1 0", "other 1 1 0 0");
         assertThat(rows(report.tables().get(3)))
                 .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
+        assertThat(rows(report.tables().get(5))).containsExactly("ru 0 0 0 0 1 1", "all 0 0 0 0 1 1");
         assertThat(report.finding()).contains("1 of 1 off-topic articles and 1 of 2 geopolitics");
     }
 
     private static Model model() {
-        List<TopicArticle> both = List.of(
+        List<TopicArticle> distinct = List.of(
                 new TopicArticle("g", "", "", "", WAR, TopicLabel.GEOPOLITICS, 10),
-                new TopicArticle("o", "", "", "", SPORT, TopicLabel.OTHER, 10));
+                new TopicArticle("o", "", "", "", SPORT, TopicLabel.OTHER, 10),
+                new TopicArticle("r", "", "", "", RUSSIAN, TopicLabel.OTHER, 10, "ru"));
         List<TopicArticle> articles =
-                Collections.nCopies(20, both).stream().flatMap(List::stream).toList();
+                Collections.nCopies(20, distinct).stream().flatMap(List::stream).toList();
         return ParagraphClassifier.builtIn().model().withTopicModel(TopicTraining.fit(articles, 1));
     }
 
@@ -68,7 +75,7 @@ class TopicRunTest {
         return "{\"id\":\"x\",\"kind\":\"news\",\"topic\":\"" + topic + "\",\"text\":\"" + text + "\"}";
     }
 
-    /** Returns each row without its last column, the fraction. */
+    /** Returns each row without its last column. */
     private static Stream<String> rows(Table table) {
         return table.rows().stream()
                 .map(row -> String.join(

@@ -1,0 +1,122 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.parasift.features.ArticleWords;
+import org.parasift.features.Idf;
+import org.parasift.features.Page;
+import org.parasift.features.VectorTable;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.token.Tokenizer;
+
+/** Uses a word model that knows "cricket" and a subword model that knows five words, so that each test controls both. */
+class MultilingualTopicTest {
+    private static final String ENGLISH = """
+            The two sides met in the capital on Monday after weeks of delay, officials said.
+            They agreed to meet again next month, according to a statement from both sides.
+            """;
+    private static final String RUSSIAN = """
+            Стороны встретились в столице в понедельник после нескольких недель задержки, и это был первый такой день.
+            Они договорились о новой встрече, но не сказали, что будет после нее и как это повлияет на их планы.
+            """;
+    private static final String BULGARIAN = """
+            Двете страни се срещнаха в столицата в понеделник след седмици на отлагане, като това е първата им среща.
+            Те се договориха да се видят отново, но не казаха какво ще стане след това и как ще се отрази на плановете.
+            """;
+    private static final Model MODEL = ParagraphClassifier.builtIn().model().withTopicModel(topicModel());
+    private static final ParagraphClassifier CLASSIFIER = ParagraphClassifier.of(MODEL);
+
+    private static TopicModel topicModel() {
+        Page page = new Page();
+        page.open("cricket", Tokenizer.standard());
+        long[] keys = {new ArticleWords().count(page, "").key(0)};
+        VectorTable table = VectorTable.of(
+                List.of("embargo", "wicket", "крикет", "эмбарго", "newsletter"),
+                Collections.nCopies(5, new float[] {1}));
+        SubwordWeights subwords = SubwordWeights.of(table, new float[] {1, 1, 1, 1, 1}, new float[] {2, -8, -8, 8, -8});
+        return TopicModel.of(0, keys, new double[] {-30}, Idf.of(keys, new float[] {1}), 0.25, 0.6)
+                .withSubwords(subwords, "en", Map.of("ru", 1.0))
+                .named("trade");
+    }
+
+    private static Article article(String text) {
+        return ParagraphSplitter.split("", text);
+    }
+
+    private static Topic topic(String title, String text) {
+        return CLASSIFIER.withTitle(title).topic(article(text)).orElseThrow();
+    }
+
+    private static double logit(Topic topic) {
+        double probability = topic.probability().orElseThrow();
+        return Math.log(probability / (1 - probability));
+    }
+
+    @Test
+    void anArticleIsDroppedOnlyIfBothModelsAgree() {
+        assertThat(topic("cricket wicket", ENGLISH).status()).isEqualTo(Topic.Status.OFF_TOPIC);
+        assertThat(topic("cricket embargo", ENGLISH).status()).isNotEqualTo(Topic.Status.OFF_TOPIC);
+        assertThat(topic("cricket", ENGLISH).status()).isEqualTo(Topic.Status.REVIEW);
+        assertThat(topic("wicket", ENGLISH).status()).isEqualTo(Topic.Status.REVIEW);
+    }
+
+    @Test
+    void boilerplateIsNoEvidence() {
+        String page = ENGLISH + "Sign up for our cricket newsletter\n";
+        assertThat(CLASSIFIER.classify(article(page)).get(2).decision()).isEqualTo(Decision.DROP);
+        assertThat(topic("", page)).isEqualTo(topic("", ENGLISH));
+    }
+
+    @Test
+    void supportedLanguagesAreFilteredWithAMargin() {
+        assertThat(logit(topic("крикет", RUSSIAN))).isCloseTo(1 - 8 * Math.sqrt(2.0 / 5), within(1e-4));
+        ArticleCleaner cleaner = ArticleCleaner.of(CLASSIFIER);
+        CleanedArticle dropped = cleaner.withTitle(() -> "крикет").clean(RUSSIAN);
+        assertThat(dropped.outcome()).isEqualTo(Outcome.EMPTIED);
+        assertThat(dropped.verdicts()).allMatch(verdict -> verdict.basis() == Basis.SUBJECT);
+        assertThat(CLASSIFIER.withTitle("крикет").explain(article(RUSSIAN), 0).output())
+                .isEqualTo(ScoredParagraph.TOPIC);
+        assertThat(cleaner.withTitle(() -> "эмбарго").clean(RUSSIAN).text()).isEqualTo(RUSSIAN);
+        assertThat(cleaner.withTitle(() -> "крикет").anySubject().clean(RUSSIAN).text())
+                .isEqualTo(RUSSIAN);
+    }
+
+    @Test
+    void otherLanguagesAndShortTextsAreNotChecked() {
+        assertThat(topic("крикет", BULGARIAN)).isEqualTo(Topic.NOT_CHECKED);
+        assertThat(topic("", "Сборная выиграла турнир, и крикет снова в моде.")).isEqualTo(Topic.NOT_CHECKED);
+        assertThat(CLASSIFIER.withTitle("крикет").explainTopic(article(BULGARIAN)))
+                .isEmpty();
+    }
+
+    @Test
+    void wordsAddUpToTheLogOdds() {
+        for (String title : List.of("Cricket wicket", "Cricket embargo", "Cricket, cricket and a wicket embargo")) {
+            assertThat(CLASSIFIER.withTitle(title).explainTopic(article(ENGLISH)).stream()
+                            .mapToDouble(Reason::contribution)
+                            .sum())
+                    .isCloseTo(logit(topic(title, ENGLISH)), within(1e-5));
+        }
+        assertThat(CLASSIFIER.withTitle("Крикет").explainTopic(article(RUSSIAN)))
+                .extracting(Reason::feature)
+                .containsExactly("word:крикет", "bias");
+    }
+
+    @Test
+    void theModelFileKeepsNameSubwordsAndLanguages() {
+        byte[] bytes = ModelFile.bytes(MODEL);
+        Model read = ModelFile.parse(bytes);
+        assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(4);
+        assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
+        assertThat(ParagraphClassifier.of(read).withTitle("крикет").topic(article(RUSSIAN)))
+                .contains(topic("крикет", RUSSIAN));
+        assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
+    }
+}
