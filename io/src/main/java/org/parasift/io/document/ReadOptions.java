@@ -79,11 +79,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.format = format);
     }
 
-    /**
-     * Returns whether malformed UTF-8 and NUL are replaced with U+FFFD instead of failing the record.
-     *
-     * @return true if so
-     */
+    /** {@return whether malformed UTF-8 and NUL are replaced with U+FFFD instead of failing the record} */
     public boolean lenient() {
         return values.lenient;
     }
@@ -98,11 +94,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.lenient = lenient);
     }
 
-    /**
-     * Returns the column that identifies the article when each row is a paragraph.
-     *
-     * @return the column name
-     */
+    /** {@return the name of the column that identifies the article when each row is a paragraph} */
     public String article() {
         return values.article;
     }
@@ -117,11 +109,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.article = article);
     }
 
-    /**
-     * Returns the column that holds the paragraph number.
-     *
-     * @return the column name
-     */
+    /** {@return the name of the column that holds the paragraph number} */
     public String paragraph() {
         return values.paragraph;
     }
@@ -136,11 +124,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.paragraph = paragraph);
     }
 
-    /**
-     * Returns whether JSON objects that are paragraphs are grouped into articles.
-     *
-     * @return true if so
-     */
+    /** {@return whether JSON objects that are paragraphs are grouped into articles} */
     public boolean joined() {
         return values.joined;
     }
@@ -155,11 +139,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.joined = joined);
     }
 
-    /**
-     * Returns the column or field that holds the text.
-     *
-     * @return the column name
-     */
+    /** {@return the name of the column or field that holds the text} */
     public String text() {
         return values.text;
     }
@@ -174,11 +154,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.text = text);
     }
 
-    /**
-     * Returns the column or field that identifies the record.
-     *
-     * @return the column name
-     */
+    /** {@return the name of the column or field that identifies the record} */
     public String id() {
         return values.id;
     }
@@ -193,11 +169,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.id = id);
     }
 
-    /**
-     * Returns whether every text is a single paragraph, line breaks included.
-     *
-     * @return true if so
-     */
+    /** {@return whether every text is a single paragraph, line breaks included} */
     public boolean whole() {
         return values.whole;
     }
@@ -212,11 +184,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.whole = whole);
     }
 
-    /**
-     * Returns the maximum decompressed size of a record in bytes; by default 256 MiB or 1/32 of the heap if less.
-     *
-     * @return the size in bytes
-     */
+    /** {@return the maximum decompressed size of a record in bytes; by default 256 MiB or 1/32 of the heap if less} */
     public long largestRecord() {
         return values.largestRecord;
     }
@@ -250,11 +218,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.largestRatio = largestRatio);
     }
 
-    /**
-     * Returns whether a text in a table or in JSON is a single paragraph.
-     *
-     * @return true if so
-     */
+    /** {@return whether a text in a table or in JSON is a single paragraph} */
     public boolean wholeRecords() {
         return values.wholeRecords;
     }
@@ -288,11 +252,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.encoding = encoding == null ? null : encoding.name());
     }
 
-    /**
-     * Returns whether table rows keep all their columns, as a JSON object.
-     *
-     * @return true if so
-     */
+    /** {@return whether table rows keep all their columns, as a JSON object} */
     public boolean columns() {
         return values.columns;
     }

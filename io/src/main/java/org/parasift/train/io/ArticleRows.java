@@ -88,11 +88,7 @@ public final class ArticleRows {
         }
     }
 
-    /**
-     * Adds a row. An invalid row fails its article, or the previous row's article if it names none.
-     *
-     * @param row the row
-     */
+    /** Adds a row. An invalid row fails its article, or the previous row's article if it names none. */
     public void add(DataRecord row) {
         // Sheets typed by hand name an article in its first row only.
         String named = row.text(Field.ARTICLE);
@@ -154,11 +150,7 @@ public final class ArticleRows {
         return size > most;
     }
 
-    /**
-     * Removes the article that appeared first.
-     *
-     * @return its rows, or null if the buffer is empty
-     */
+    /** Removes the article that appeared first and returns its rows, or null if the buffer is empty. */
     public @Nullable Rows remove() {
         Iterator<Rows> first = articles.values().iterator();
         if (!first.hasNext()) {

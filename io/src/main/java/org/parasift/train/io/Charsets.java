@@ -21,12 +21,7 @@ public final class Charsets {
 
     private Charsets() {}
 
-    /**
-     * Looks up a charset.
-     *
-     * @param label its name, in any case
-     * @return the charset, or empty if it is unknown or unavailable
-     */
+    /** Returns the charset with this name in any case, or empty if it is unknown or unavailable. */
     public static Optional<Charset> ofLabel(String label) {
         return Optional.ofNullable(BY_LABEL.get(label.strip().toLowerCase(Locale.ROOT)));
     }

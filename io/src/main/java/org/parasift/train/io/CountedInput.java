@@ -8,11 +8,7 @@ import java.io.InputStream;
 public final class CountedInput extends FilterInputStream {
     private long count;
 
-    /**
-     * Wraps a stream.
-     *
-     * @param in the stream
-     */
+    /** Wraps a stream. */
     public CountedInput(InputStream in) {
         super(in);
     }

@@ -52,23 +52,23 @@ public abstract class DataReader implements Closeable {
         return this;
     }
 
-    /**
-     * Returns the charset of the last record in the input.
-     *
-     * @return the charset that reproduces the record's bytes
-     */
+    /** Returns the charset that reproduces the bytes of the last record. */
     public Charset charset() {
         return window.input().charset();
     }
 
-    /**
-     * Describes the location of the last record for messages.
-     *
-     * @param line the record's line or row
-     * @return the file name, the sheet unless it is the first, and the line
-     */
+    /** Locates a line of the last record for messages: the file, the sheet unless it is the first, and the line. */
     public String place(long line) {
         return options.name() + ":" + line;
+    }
+
+    /** Decodes the window up to an index, and warns if the charset was guessed; {@code offset} is for messages. */
+    String decode(int end, long offset, long line) {
+        String text = decoder.decode(window.bytes(), window.start(), end, offset);
+        if (decoder.guessed()) {
+            notices.add(TextDecoder.GUESSED, place(line));
+        }
+        return text;
     }
 
     /** {@return all columns of the last record, if it is a table row} */

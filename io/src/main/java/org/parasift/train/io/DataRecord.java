@@ -15,22 +15,12 @@ import java.util.Optional;
  */
 public record DataRecord(
         long line, long number, Map<Field, String> values, String wrong, Optional<JsonObject> json, String source) {
-    /**
-     * Looks up a field.
-     *
-     * @param field the field
-     * @return its value, or empty if the record lacks it
-     */
+    /** Returns a field's value, or empty if the record lacks it. */
     public Optional<String> value(Field field) {
         return Optional.ofNullable(values.get(field));
     }
 
-    /**
-     * Looks up a field.
-     *
-     * @param field the field
-     * @return its value, or an empty string if the record lacks it
-     */
+    /** Returns a field's value, or an empty string if the record lacks it. */
     public String text(Field field) {
         return values.getOrDefault(field, "");
     }

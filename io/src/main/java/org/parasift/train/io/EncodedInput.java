@@ -1,5 +1,6 @@
 package org.parasift.train.io;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -29,14 +30,7 @@ public final class EncodedInput extends FilterInputStream {
         this.byteOrderMark = byteOrderMark;
     }
 
-    /**
-     * Detects the encoding from the first bytes of a stream.
-     *
-     * @param in the stream
-     * @param named the charset given by the user, if any
-     * @return the converted stream
-     * @throws IOException if reading fails
-     */
+    /** Converts a stream whose encoding is detected from its first bytes or {@code named} by the user. */
     public static EncodedInput open(InputStream in, Optional<Charset> named) throws IOException {
         PushbackInputStream start = new PushbackInputStream(in, HEAD);
         byte[] head = start.readNBytes(HEAD);
@@ -62,13 +56,7 @@ public final class EncodedInput extends FilterInputStream {
         return new EncodedInput(passes ? start : new Transcoded(start, set), set, mark > 0);
     }
 
-    /**
-     * Checks for a signature.
-     *
-     * @param head the first bytes of a file
-     * @param with the signature
-     * @return true if {@code head} starts with it
-     */
+    /** Returns whether the first bytes of a file start with a signature. */
     public static boolean begins(byte[] head, int... with) {
         for (int i = 0; i < with.length; i++) {
             if (i >= head.length || head[i] != (byte) with[i]) {
@@ -83,11 +71,7 @@ public final class EncodedInput extends FilterInputStream {
         return byteOrderMark && !isTranscoded();
     }
 
-    /**
-     * Returns whether the stream is converted from another charset.
-     *
-     * @return false if the bytes pass through
-     */
+    /** Returns whether the stream is converted from another charset rather than passed through. */
     public boolean isTranscoded() {
         return !charset.equals(StandardCharsets.UTF_8);
     }
@@ -102,29 +86,16 @@ public final class EncodedInput extends FilterInputStream {
     }
 
     /** Transcodes another charset to UTF-8. Malformed input becomes a byte that is also malformed in UTF-8. */
-    private static final class Transcoded extends InputStream {
+    private static final class Transcoded extends BulkInput {
         /** A byte that is invalid in both UTF-8 and windows-1252. */
         private static final int MALFORMED = 0x81;
 
         private final Reader reader;
         private final char[] chars = new char[1 << 13];
-        private byte[] bytes = new byte[0];
-        private int next;
+        private ByteArrayInputStream bytes = new ByteArrayInputStream(new byte[0]);
 
         Transcoded(InputStream in, Charset set) {
             this.reader = new InputStreamReader(in, set);
-        }
-
-        private boolean fill() throws IOException {
-            while (next == bytes.length) {
-                int read = reader.read(chars, 0, chars.length); // a decoder never splits a surrogate pair
-                if (read < 0) {
-                    return false;
-                }
-                bytes = bytes(new String(chars, 0, read));
-                next = 0;
-            }
-            return true;
         }
 
         private static byte[] bytes(String text) {
@@ -143,27 +114,20 @@ public final class EncodedInput extends FilterInputStream {
         }
 
         @Override
-        public int read() throws IOException {
-            return fill() ? bytes[next++] & 0xFF : -1;
-        }
-
-        @Override
         public int read(byte[] into, int offset, int length) throws IOException {
-            if (length == 0) {
-                return 0;
+            while (length > 0 && bytes.available() == 0) {
+                int read = reader.read(chars); // a decoder never splits a surrogate pair
+                if (read < 0) {
+                    return -1;
+                }
+                bytes = new ByteArrayInputStream(bytes(new String(chars, 0, read)));
             }
-            if (!fill()) {
-                return -1;
-            }
-            int count = Math.min(length, bytes.length - next);
-            System.arraycopy(bytes, next, into, offset, count);
-            next += count;
-            return count;
+            return bytes.readNBytes(into, offset, length);
         }
 
         @Override
         public int available() {
-            return bytes.length - next;
+            return bytes.available();
         }
 
         @Override

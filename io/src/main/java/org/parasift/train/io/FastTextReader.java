@@ -86,15 +86,11 @@ final class FastTextReader extends DataReader {
 
     /** Returns null for a blank line. */
     private @Nullable DataRecord parse(int length) {
-        int start = window.start();
         String content;
         try {
-            content = decoder.decode(window.bytes(), start, start + length, window.offset(start));
+            content = decode(window.start() + length, window.offset(window.start()), line);
         } catch (MalformedDataException e) {
             return record(Map.of(), String.valueOf(e.getMessage()));
-        }
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, options.name() + ":" + line);
         }
         if (content.isBlank()) {
             return null;

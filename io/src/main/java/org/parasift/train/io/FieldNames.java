@@ -37,11 +37,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         names = Collections.unmodifiableMap(new EnumMap<>(names));
     }
 
-    /**
-     * Creates a mapping that requires a text column.
-     *
-     * @param names the name of each requested field
-     */
+    /** Creates a mapping that requires a text column. */
     public FieldNames(Map<Field, String> names) {
         this(names, true);
     }
@@ -98,12 +94,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return name(field).isEmpty();
     }
 
-    /**
-     * Normalizes a name: {@code " Article_Text"} becomes {@code "articletext"}.
-     *
-     * @param name the name
-     * @return the name in lower case, without separators
-     */
+    /** Lower-cases a name and removes separators: {@code " Article_Text"} becomes {@code "articletext"}. */
     public static String plain(String name) {
         for (int i = 0; i < name.length(); i++) {
             if (name.charAt(i) < 'a' || name.charAt(i) > 'z') {

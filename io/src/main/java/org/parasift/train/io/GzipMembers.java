@@ -13,7 +13,7 @@ import java.util.zip.Inflater;
  * damaged or has not arrived yet; this class stops only at the end of the stream, ignoring trailing zeros. After a
  * {@link DamagedException}, reading continues with the next member found.
  */
-final class GzipMembers extends InputStream {
+final class GzipMembers extends BulkInput {
     private static final int MAGIC_1 = 0x1F;
     private static final int MAGIC_2 = 0x8B;
     private static final int DEFLATE = 8;
@@ -24,7 +24,7 @@ final class GzipMembers extends InputStream {
     private static final int RESERVED = 0xE0;
 
     /** Only the end of a larger member is buffered. */
-    private static final int MOST_HELD = 1 << 20;
+    private static final int MAX_HELD = 1 << 20;
 
     private final InputStream packed;
     private final Inflater inflater = new Inflater(true);
@@ -48,12 +48,6 @@ final class GzipMembers extends InputStream {
 
     GzipMembers(InputStream packed) {
         this.packed = packed;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override
@@ -108,7 +102,7 @@ final class GzipMembers extends InputStream {
 
     /** Appends more input to the buffer, and returns false at the end. */
     private boolean fill() throws IOException {
-        if (held == buffer.length && begin == 0 && held < MOST_HELD) {
+        if (held == buffer.length && begin == 0 && held < MAX_HELD) {
             buffer = Arrays.copyOf(buffer, 2 * held);
         } else if (held == buffer.length) {
             int from = begin > 0 ? begin : held / 2;

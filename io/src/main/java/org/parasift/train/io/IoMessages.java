@@ -15,13 +15,7 @@ public final class IoMessages {
 
     private IoMessages() {}
 
-    /**
-     * Describes an error.
-     *
-     * @param file the file name
-     * @param e the error
-     * @return one line that starts with the file name
-     */
+    /** Describes an error in one line that starts with the file name. */
     public static String of(String file, IOException e) {
         if (e instanceof NoSuchFileException || e instanceof FileNotFoundException) {
             if (ADDRESS.matcher(file).lookingAt()) {
@@ -40,12 +34,7 @@ public final class IoMessages {
         return file + ": " + (reason == null ? "cannot be read (" + e.getClass().getSimpleName() + ")" : reason);
     }
 
-    /**
-     * Strips the location and details from an error message, so that failures can be counted by cause.
-     *
-     * @param message the message
-     * @return its cause
-     */
+    /** Strips the location and details from an error message, so that failures can be counted by cause. */
     public static String cause(String message) {
         return message.replaceFirst("^.*?: (\\S+: )*", "").replaceFirst(";.*| \\(.*| at \\w+ \\d+.*", "");
     }

@@ -57,13 +57,7 @@ public record JsonObject(
         return before + withBreaks(line, breaks) + lineEnd;
     }
 
-    /**
-     * Restores the line breaks of an object.
-     *
-     * @param line the object on one line
-     * @param breaks offsets as in {@link #breaks()}
-     * @return the original object
-     */
+    /** Restores the line breaks of a one-line object from offsets as in {@link #breaks()}. */
     public static String withBreaks(String line, Iterable<Integer> breaks) {
         StringBuilder object = new StringBuilder(line);
         breaks.forEach(at -> object.setCharAt(at < 0 ? -1 - at : at, at < 0 ? '\r' : '\n'));
@@ -87,12 +81,7 @@ public record JsonObject(
         return object.substring(0, brace) + ", " + quote(field) + ": " + value + object.substring(brace);
     }
 
-    /**
-     * Formats a JSON string, escaping unpaired surrogates.
-     *
-     * @param text the text
-     * @return the quoted string
-     */
+    /** Quotes a text as a JSON string, escaping unpaired surrogates. */
     public static String quote(String text) {
         String json = '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
         for (int i = 0; i < json.length(); i++) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,14 +46,7 @@ public final class JsonReader extends DataReader {
     private boolean blankTexts;
     private boolean table;
 
-    /**
-     * Creates a reader.
-     *
-     * @param in the decompressed bytes
-     * @param options field names and limits
-     * @param before the blank lines that ended the previous file
-     * @throws IOException if reading fails
-     */
+    /** Reads decompressed bytes; {@code before} holds the blank lines that ended the previous file. */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
         this(new ByteWindow(EncodedInput.open(in, options.encoding())), options, before);
     }
@@ -69,12 +63,7 @@ public final class JsonReader extends DataReader {
         this.labelled = options.fields().isWanted(Field.LABEL);
     }
 
-    /**
-     * Sets whether a text that is null, NaN or an empty array is read as an empty text instead of failing the record.
-     *
-     * @param allowed true to read such records
-     * @return this reader
-     */
+    /** Sets whether a text that is null, NaN or an empty array is read as empty instead of failing the record. */
     public JsonReader withBlankTexts(boolean allowed) {
         blankTexts = allowed;
         return this;
@@ -104,7 +93,8 @@ public final class JsonReader extends DataReader {
                 return failed(RecordOptions.tooLarge(options.largest()), null);
             }
             try {
-                DataRecord record = isPart ? part(together.remove().toString()) : object();
+                String part = isPart ? together.remove().toString() : "";
+                DataRecord record = isPart ? record(part, fields.find(part), part) : object();
                 if (record != null) {
                     return record;
                 }
@@ -116,7 +106,7 @@ public final class JsonReader extends DataReader {
 
     /** Returns the object's record, or null if it is a wrapper whose records come next. */
     private @Nullable DataRecord object() {
-        String text = decoded();
+        String text = decode(objects.end(), 0, objects.line());
         boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
         String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
         if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
@@ -155,11 +145,6 @@ public final class JsonReader extends DataReader {
         boolean status = brief && FieldNames.plain(String.join("", path)).matches("message|(status|query|search).*");
         return (nested || status)
                 && nesting.others(object, path).stream().anyMatch(other -> brief || JsonNesting.hasTitle(other));
-    }
-
-    /** Creates a record from one of several rows in an object. */
-    private DataRecord part(String line) {
-        return record(line, fields.find(line), line);
     }
 
     /** Creates the record of an object; {@code original} is its source, including line breaks. */
@@ -213,26 +198,14 @@ public final class JsonReader extends DataReader {
                 line.equals(original) ? List.of() : breaks(original));
     }
 
-    private String decoded() {
-        String text = decoder.decode(window.bytes(), window.start(), objects.end(), 0);
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, where());
-        }
-        return text;
-    }
-
     private static List<Integer> breaks(String text) {
         if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) {
             return List.of(); // the loop would take a sixth of the time spent reading JSONL
         }
-        List<Integer> breaks = new ArrayList<>();
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
-            if (c == '\n' || c == '\r') {
-                breaks.add(c == '\n' ? i : -1 - i);
-            }
-        }
-        return breaks;
+        return IntStream.range(0, text.length())
+                .filter(i -> text.charAt(i) == '\n' || text.charAt(i) == '\r')
+                .mapToObj(i -> text.charAt(i) == '\n' ? i : -1 - i)
+                .toList();
     }
 
     /** Continues with the articles inside the current object. Returns false if it is not a wrapper. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Splits a JSON object that holds several records, by column as pandas writes tables, or by key.
@@ -80,11 +81,9 @@ final class JsonRows {
     }
 
     private static List<ObjectNode> rows(int count) {
-        List<ObjectNode> rows = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            rows.add(JsonNodeFactory.instance.objectNode());
-        }
-        return rows;
+        return Stream.generate(JsonNodeFactory.instance::objectNode)
+                .limit(count)
+                .toList();
     }
 
     private static boolean hasText(JsonNode row, FieldNames names) {

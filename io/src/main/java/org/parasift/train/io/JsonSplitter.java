@@ -16,7 +16,7 @@ final class JsonSplitter {
     private static final int BYTE_ORDER_MARK = 3;
 
     /** Each level of wrappers parses its contents again, so their depth is limited. */
-    private static final int DEEPEST = 32;
+    private static final int MAX_DEPTH = 32;
 
     /** Precedes each object in a JSON text sequence (RFC 7464). */
     private static final byte RECORD_SEPARATOR = 0x1E;
@@ -56,12 +56,7 @@ final class JsonSplitter {
         this.between.append(before);
     }
 
-    /** Advances to the next object. */
-    Piece advance() throws IOException {
-        return advance(() -> false);
-    }
-
-    /** Advances, giving up on an unclosed line if the input is {@code stalled}. */
+    /** Advances to the next object, giving up on an unclosed line if the input is {@code stalled}. */
     Piece advance(BooleanSupplier stalled) throws IOException {
         window.pass(window.start() + size);
         size = 0;
@@ -256,8 +251,8 @@ final class JsonSplitter {
 
     /** Replaces the current object with the objects inside it that begin at these byte offsets. */
     void open(List<Integer> starts) {
-        if (wrappers.size() == DEEPEST) {
-            throw new MalformedDataException(0, "deeply nested articles", "at most " + DEEPEST + " levels");
+        if (wrappers.size() == MAX_DEPTH) {
+            throw new MalformedDataException(0, "deeply nested articles", "at most " + MAX_DEPTH + " levels");
         }
         long base = window.offset(window.start());
         wrappers.push(new Wrapper(base, starts.iterator(), base + size));

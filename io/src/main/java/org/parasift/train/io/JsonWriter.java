@@ -18,46 +18,22 @@ public final class JsonWriter {
 
     private final StringBuilder json = new StringBuilder("{");
 
-    /**
-     * Adds a string.
-     *
-     * @param field the name
-     * @param text the value
-     * @return this writer
-     */
+    /** Adds a string. */
     public JsonWriter put(String field, String text) {
         return putJson(field, JsonObject.quote(text));
     }
 
-    /**
-     * Adds an integer.
-     *
-     * @param field the name
-     * @param number the value
-     * @return this writer
-     */
+    /** Adds an integer. */
     public JsonWriter put(String field, long number) {
         return putJson(field, Long.toString(number));
     }
 
-    /**
-     * Adds an array of objects.
-     *
-     * @param field the name
-     * @param objects the elements
-     * @return this writer
-     */
+    /** Adds an array of objects. */
     public JsonWriter put(String field, List<JsonWriter> objects) {
         return putJson(field, objects.toString()); // lists are written as in JSON
     }
 
-    /**
-     * Adds a value that is already formatted.
-     *
-     * @param field the name
-     * @param value the value as JSON
-     * @return this writer
-     */
+    /** Adds a value that is already formatted as JSON. */
     public JsonWriter putJson(String field, String value) {
         json.append(json.length() == 1 ? "\"" : ", \"")
                 .append(field)
@@ -71,12 +47,7 @@ public final class JsonWriter {
         return json + "}";
     }
 
-    /**
-     * Pretty-prints a value, with line feeds on every platform.
-     *
-     * @param value a tree or record
-     * @return the JSON, ending with a line feed
-     */
+    /** Pretty-prints a tree or record. Every line ends with a line feed on every platform. */
     public static String indented(Object value) {
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter();
         printer.indentObjectsWith(new DefaultIndenter("  ", "\n"));

@@ -65,7 +65,7 @@ final class LabelStudioReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
-        JsonSplitter.Piece piece = tasks.advance();
+        JsonSplitter.Piece piece = tasks.advance(() -> false);
         tasks.takeBetween();
         if (piece == JsonSplitter.Piece.END) {
             requireControl();
@@ -76,13 +76,9 @@ final class LabelStudioReader extends DataReader {
         }
         JsonNode task;
         try {
-            task = JsonFields.tree(
-                    decoder.decode(window.bytes(), window.start(), tasks.end(), window.offset(window.start())));
+            task = JsonFields.tree(decode(tasks.end(), window.offset(window.start()), tasks.line()));
         } catch (MalformedDataException e) {
             return record(Map.of(), String.valueOf(e.getMessage()));
-        }
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, where());
         }
         return task.path("data").isObject()
                 ? record(values(task), "")
@@ -205,7 +201,9 @@ final class LabelStudioReader extends DataReader {
         int most = Collections.max(votes.values());
         votes.values().removeIf(count -> count < most);
         boolean tie = votes.size() > 1;
-        notices.add("annotations disagree; " + (tie ? "a tie counts as no label" : "used the majority"), where());
+        notices.add(
+                "annotations disagree; " + (tie ? "a tie counts as no label" : "used the majority"),
+                place(tasks.line()));
         return tie ? "" : String.join("", votes.keySet());
     }
 
@@ -216,10 +214,6 @@ final class LabelStudioReader extends DataReader {
                     "a Label Studio export with " + (hasRegions ? "only span annotations" : "no classified task"),
                     "one label per task, from a Choices, Taxonomy or Rating control");
         }
-    }
-
-    private String where() {
-        return options.name() + ":" + tasks.line();
     }
 
     private DataRecord record(Map<Field, String> values, String wrong) {

@@ -14,24 +14,12 @@ public final class LookAhead extends FilterInputStream {
     private int next;
     private @Nullable Exception trouble;
 
-    /**
-     * Reads the first bytes.
-     *
-     * @param in the stream
-     * @param most the maximum number of bytes
-     * @param wait true to wait for all of them, false to wait for one
-     */
+    /** Reads up to {@code most} bytes, waiting for all of them if {@code wait} is true and otherwise for one. */
     public LookAhead(InputStream in, int most, boolean wait) {
         this(in, most, bytes -> !wait);
     }
 
-    /**
-     * Reads the first bytes.
-     *
-     * @param in the stream
-     * @param most the maximum number of bytes
-     * @param enough returns true once no more are needed
-     */
+    /** Reads up to {@code most} bytes, stopping as soon as they are {@code enough}. */
     public LookAhead(InputStream in, int most, Predicate<byte[]> enough) {
         super(in);
         this.head = new byte[most];

@@ -11,24 +11,13 @@ public final class MalformedDataException extends RuntimeException {
 
     private final long line;
 
-    /**
-     * Creates an exception for an unexpected value.
-     *
-     * @param line the line, counted from 1, or 0 if there is none
-     * @param found what was found
-     * @param expected what was expected
-     */
+    /** Creates an exception for an unexpected value in a {@link #line()}. */
     public MalformedDataException(long line, String found, String expected) {
         super(found + " (expected " + expected + ")");
         this.line = line;
     }
 
-    /**
-     * Creates an exception with a complete message.
-     *
-     * @param line the line, counted from 1, or 0 if there is none
-     * @param message the message
-     */
+    /** Creates an exception with a complete message about a {@link #line()}. */
     public MalformedDataException(long line, String message) {
         super(message);
         this.line = line;
@@ -39,12 +28,7 @@ public final class MalformedDataException extends RuntimeException {
         return line;
     }
 
-    /**
-     * Formats a value for a message.
-     *
-     * @param value the value
-     * @return the value in quotes, truncated and with control characters made visible
-     */
+    /** Quotes a value for a message, truncating it and making control characters visible. */
     public static String quote(String value) {
         String shown = value.length() > LONGEST_VALUE ? value.substring(0, LONGEST_VALUE) + "…" : value;
         String visible = CONTROL.matcher(shown)

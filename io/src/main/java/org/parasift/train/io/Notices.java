@@ -24,12 +24,7 @@ public final class Notices implements Serializable {
         long count;
     }
 
-    /**
-     * Adds a warning.
-     *
-     * @param kind the message
-     * @param place the file, and the line if there is one
-     */
+    /** Adds a warning; {@code kind} is its message, and {@code place} the file and any line. */
     public void add(String kind, String place) {
         Places places = byKind.computeIfAbsent(kind, key -> new Places());
         places.count++;
@@ -38,13 +33,7 @@ public final class Notices implements Serializable {
         }
     }
 
-    /**
-     * Counts a skipped record and adds a warning.
-     *
-     * @param cause the reason
-     * @param hint advice to append to the message, or an empty string
-     * @param place the file, and the line if there is one
-     */
+    /** Counts a skipped record and adds a warning that ends with the {@code hint}, which may be empty. */
     public void skip(String cause, String hint, String place) {
         skipped.merge(cause, 1L, Long::sum);
         add(cause + ", skipped" + hint, place);
@@ -55,11 +44,7 @@ public final class Notices implements Serializable {
         return Collections.unmodifiableMap(skipped);
     }
 
-    /**
-     * Merges the warnings of another reader.
-     *
-     * @param others the warnings to add
-     */
+    /** Merges the warnings of another reader. */
     public void addAll(Notices others) {
         others.skipped.forEach((cause, count) -> skipped.merge(cause, count, Long::sum));
         others.byKind.forEach((kind, more) -> {

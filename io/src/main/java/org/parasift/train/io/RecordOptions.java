@@ -27,15 +27,7 @@ public record RecordOptions(
         boolean apart,
         boolean columns,
         long firstLine) {
-    /**
-     * Creates options for a whole file that join paragraphs and do not convert HTML.
-     *
-     * @param name the file name for messages
-     * @param fields the requested fields and their names
-     * @param encoding the charset, if the user gave one
-     * @param lenient whether malformed bytes are replaced and counted
-     * @param largest the maximum size of a record in bytes
-     */
+    /** Creates options for a whole file that join paragraphs and do not convert HTML. */
     public RecordOptions(String name, FieldNames fields, Optional<Charset> encoding, boolean lenient, long largest) {
         this(name, fields, encoding, lenient, largest, UnaryOperator.identity(), false, false, 1);
     }
@@ -44,12 +36,7 @@ public record RecordOptions(
         return new RecordOptions(newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine);
     }
 
-    /**
-     * Describes an oversized record.
-     *
-     * @param largest the limit in bytes
-     * @return the message
-     */
+    /** Returns the message for a record above a limit in bytes. */
     public static String tooLarge(long largest) {
         return "a record of more than " + largest + " bytes (see --largest-record)";
     }

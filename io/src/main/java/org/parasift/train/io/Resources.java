@@ -10,13 +10,7 @@ import java.util.Objects;
 public final class Resources {
     private Resources() {}
 
-    /**
-     * Reads a UTF-8 resource.
-     *
-     * @param owner a class in the resource's package
-     * @param name the resource name
-     * @return the text, with line feeds on every platform
-     */
+    /** Reads a UTF-8 resource from the package of {@code owner}, with line feeds on every platform. */
     public static String text(Class<?> owner, String name) {
         try (InputStream in = Objects.requireNonNull(owner.getResourceAsStream(name), name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");

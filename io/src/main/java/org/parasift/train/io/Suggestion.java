@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public final class Suggestion {
     private static final int LETTERS_PER_ERROR = 3;
     private static final int SHORTEST_BEGINNING = 3;
-    private static final int MOST_FILES = 10_000;
+    private static final int MAX_FILES = 10_000;
 
     private Suggestion() {}
 
@@ -49,12 +49,7 @@ public final class Suggestion {
         return Optional.of(best.isEmpty() && isBeginning ? begun : best).filter(name -> !name.isEmpty());
     }
 
-    /**
-     * Corrects the first wrong name in a path.
-     *
-     * @param missing a path that does not exist
-     * @return a similar path that exists, if any
-     */
+    /** Corrects the first wrong name in a missing path, if that gives a path that exists. */
     public static Optional<Path> of(Path missing) {
         Path wrong = missing;
         Path folder = missing.toAbsolutePath().getParent();
@@ -67,7 +62,7 @@ public final class Suggestion {
         }
         Path rest = wrong.relativize(missing);
         try (Stream<Path> files = Files.list(folder)) {
-            List<String> names = files.limit(MOST_FILES)
+            List<String> names = files.limit(MAX_FILES)
                     .map(file -> String.valueOf(file.getFileName()))
                     .sorted()
                     .toList();
@@ -80,12 +75,7 @@ public final class Suggestion {
         }
     }
 
-    /**
-     * Formats a suggestion for a message.
-     *
-     * @param likely the suggestion
-     * @return a question such as {@code "did you mean train? "}, or an empty string
-     */
+    /** Returns a question for a message, such as {@code "did you mean train? "}, or an empty string. */
     public static String question(Optional<?> likely) {
         return likely.map(name -> "did you mean " + name + "? ").orElse("");
     }

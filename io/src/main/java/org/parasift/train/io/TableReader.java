@@ -73,12 +73,7 @@ public final class TableReader extends DataReader {
                 window.byteOrderMark());
     }
 
-    /**
-     * Checks for a column.
-     *
-     * @param field the field
-     * @return true if the table has a column for it
-     */
+    /** Returns whether the table has a column for a field. */
     public boolean has(Field field) {
         return columns.names().containsKey(field);
     }

@@ -31,22 +31,12 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         this(header, cells, literals, source, -1);
     }
 
-    /**
-     * Replaces the {@link #source()}.
-     *
-     * @param bytes the new source
-     * @return the copy
-     */
+    /** Returns a copy with another {@link #source()}. */
     public TableRow withSource(String bytes) {
         return new TableRow(header, cells, literals, bytes, position);
     }
 
-    /**
-     * Replaces the {@link #position()}.
-     *
-     * @param index the new position
-     * @return the copy
-     */
+    /** Returns a copy with another {@link #position()}. */
     public TableRow at(long index) {
         return new TableRow(header, cells, literals, source, index);
     }
@@ -66,11 +56,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
             names = List.copyOf(names);
         }
 
-        /**
-         * Makes the names unique as pandas does: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat.
-         *
-         * @return one key per column
-         */
+        /** Makes the names unique as pandas does: {@code Unnamed: 0} for a blank and {@code url.1} for a repeat. */
         public List<String> keys() {
             Set<String> keys = new LinkedHashSet<>();
             Map<String, Integer> repeats = new HashMap<>();
@@ -85,24 +71,14 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         }
     }
 
-    /**
-     * Creates a row from named values.
-     *
-     * @param values the values, one of which is named {@code text}
-     * @return the row
-     */
+    /** Creates a row from named values, one of which is named {@code text}. */
     public static TableRow of(Map<String, String> values) {
         List<String> names = List.copyOf(values.keySet());
         return new TableRow(
                 new Header(names, names.indexOf("text"), ',', "\n", ""), List.copyOf(values.values()), List.of(), "");
     }
 
-    /**
-     * Creates a row from the top-level members of an object. A nested text moves to a column of its own.
-     *
-     * @param object the object
-     * @return the row
-     */
+    /** Creates a row from the top-level members of an object. A nested text moves to a column of its own. */
     public static TableRow of(JsonObject object) {
         List<String> names = new ArrayList<>();
         List<String> cells = new ArrayList<>();
@@ -145,12 +121,7 @@ public record TableRow(Header header, List<String> cells, List<String> literals,
         return cells.stream().mapToLong(cell -> cell.length() + 1L).sum();
     }
 
-    /**
-     * Looks up a value.
-     *
-     * @param column the column index
-     * @return the value, or an empty string if the row is too short
-     */
+    /** Returns the value at a column index, or an empty string if the row is too short. */
     public String cell(int column) {
         return column < cells.size() ? cells.get(column) : "";
     }

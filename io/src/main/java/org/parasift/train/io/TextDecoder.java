@@ -28,12 +28,7 @@ public final class TextDecoder {
     private boolean byteOrderMark;
     private boolean utf8 = true;
 
-    /**
-     * Creates a decoder.
-     *
-     * @param western whether to detect windows-1252
-     * @param lenient whether to replace malformed bytes
-     */
+    /** Creates a decoder that detects windows-1252 if {@code western}, and replaces bad bytes if {@code lenient}. */
     public TextDecoder(boolean western, boolean lenient) {
         this.western = western;
         this.lenient = lenient;
@@ -59,13 +54,7 @@ public final class TextDecoder {
         return utf8;
     }
 
-    /**
-     * Decodes a whole file.
-     *
-     * @param bytes its content
-     * @param named the charset given by the user, if any
-     * @return the text without a byte order mark
-     */
+    /** Decodes a file without its byte order mark; {@code named} is the charset given by the user, if any. */
     public String decodeFile(byte[] bytes, Optional<Charset> named) {
         try (EncodedInput in = EncodedInput.open(new ByteArrayInputStream(bytes), named)) {
             byte[] encoded = in.readAllBytes();

@@ -10,12 +10,7 @@ public final class Title {
 
     private Title() {}
 
-    /**
-     * Selects the title.
-     *
-     * @param fields the record's text values by field name
-     * @return the first title that is not blank, or an empty string
-     */
+    /** Returns the first title that is not blank among a record's values by field name, or an empty string. */
     public static String of(Map<String, String> fields) {
         String title = "";
         int best = NAMES.size();

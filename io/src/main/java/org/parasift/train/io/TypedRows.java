@@ -67,7 +67,7 @@ final class TypedRows implements Closeable {
             }
         } catch (IOException | RuntimeException e) {
             copy.close();
-            throw damaged(e);
+            throw RowSource.damaged("file", "", e);
         }
     }
 
@@ -103,7 +103,7 @@ final class TypedRows implements Closeable {
             partition.values().forEach(value -> values.add(value == null ? JSON.nullNode() : JSON.valueToTree(value)));
             return new Row(row.sheet(), row.number(), values);
         } catch (RuntimeException e) {
-            throw damaged(e);
+            throw RowSource.damaged("file", "", e);
         }
     }
 
@@ -124,20 +124,11 @@ final class TypedRows implements Closeable {
 
     /** Returns the remaining Parquet rows as JSON Lines in UTF-8. Closing the stream closes the file. */
     InputStream jsonLines(long largest) {
-        return new InputStream() {
+        return new BulkInput() {
             private InputStream line = InputStream.nullInputStream();
 
             @Override
-            public int read() throws IOException {
-                return fill() ? line.read() : -1;
-            }
-
-            @Override
             public int read(byte[] into, int from, int length) throws IOException {
-                return fill() ? line.read(into, from, length) : -1;
-            }
-
-            private boolean fill() throws IOException {
                 Row row = line.available() > 0 ? null : next();
                 if (row != null) {
                     if (row.values().isEmpty()) {
@@ -149,7 +140,7 @@ final class TypedRows implements Closeable {
                     }
                     line = new ByteArrayInputStream((literal(object) + "\n").getBytes(StandardCharsets.UTF_8));
                 }
-                return line.available() > 0;
+                return line.read(into, from, length);
             }
 
             @Override
@@ -168,16 +159,6 @@ final class TypedRows implements Closeable {
             }
         }
         return value.isArray() && !value.isEmpty() && object.size() == value.size() ? object : value;
-    }
-
-    /** The libraries report malformed files with many kinds of unchecked exception. */
-    private static IOException damaged(Exception e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof IOException known) {
-                return known;
-            }
-        }
-        return new IOException("a damaged file (" + e.getMessage() + ")", e);
     }
 
     @Override

@@ -67,11 +67,6 @@ final class WesternText {
         if (length < 2 || length > 4 || at + length > to) {
             return false;
         }
-        for (int i = 1; i < length; i++) {
-            if ((bytes[at + i] & 0xC0) != 0x80) {
-                return false;
-            }
-        }
         return new String(bytes, at, length, StandardCharsets.UTF_8).indexOf('\uFFFD') < 0;
     }
 }

@@ -35,13 +35,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
     /** Excludes the start of a name in a Windows path. */
     private static final Pattern LINE_END = Pattern.compile("\\\\n(?=\\\\|$|[^\\p{Ll}_])");
 
-    /**
-     * Converts a value.
-     *
-     * @param value the cell or field
-     * @param line its line, for warnings
-     * @return the plain text
-     */
+    /** Converts a cell or field to plain text; its line is used in warnings. */
     public String of(String value, long line) {
         String text = listed(value);
         if (!text.equals(value)) {

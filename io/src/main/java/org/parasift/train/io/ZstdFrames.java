@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /** Removes skippable frames (RFC 8878, section 3.1.2) from a zstd stream, since the decoder rejects them. */
-final class ZstdFrames extends InputStream {
+final class ZstdFrames extends BulkInput {
     private static final int MAGIC = 0xFD2FB528;
     private static final int SKIPPABLE = 0x184D2A50;
     private static final int LARGEST_WINDOW = 8 << 20;
@@ -27,12 +27,6 @@ final class ZstdFrames extends InputStream {
     static boolean isSkippable(byte[] head) {
         return head.length >= 4
                 && (ByteBuffer.wrap(head).order(ByteOrder.LITTLE_ENDIAN).getInt() & ~0xF) == SKIPPABLE;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
     }
 
     @Override

@@ -48,6 +48,17 @@ public interface RowSource extends Closeable {
         }
     }
 
+    /** Converts a parser's exception, of which the libraries have many kinds, unless an I/O error caused it. */
+    static IOException damaged(String kind, String place, Exception e) {
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof IOException known) {
+                return known;
+            }
+        }
+        String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        return new IOException("a damaged " + kind + " (" + place + reason + ")", e);
+    }
+
     /** Returns the next row, or null at the end. */
     @Nullable
     Row next() throws IOException;

@@ -250,14 +250,8 @@ public final class XlsxRows implements RowSource {
     }
 
     private IOException damaged(Exception e) {
-        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-            if (cause instanceof IOException known) {
-                return known;
-            }
-        }
         String place = sheet.isEmpty() ? "" : "near row " + number + " of sheet " + sheet + ": ";
-        String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-        return new IOException("a damaged workbook (" + place + reason + ")", e);
+        return RowSource.damaged("workbook", place, e);
     }
 
     @Override

@@ -48,8 +48,7 @@ public final class DocumentReaders {
         boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         return switch (format) {
-            case TEXT, HTML, XML -> new FileArticles(in, name, format, options);
-            case MHTML -> new WholeFile(in, name, format, options);
+            case TEXT, HTML, XML, MHTML -> new FileArticles(in, name, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
             case CSV, TSV, JSONL, XLSX, PARQUET -> {
                 RecordOptions how = options.ofRecords(shown, format == Format.JSONL && !options.joined());

@@ -1,6 +1,5 @@
 package org.parasift.io.internal.read;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -19,12 +18,14 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.EmbeddedHtml;
+import org.parasift.io.internal.markup.MimeMessage;
 import org.parasift.io.internal.markup.XmlText;
 import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TableRow;
 
-/** Reads a plain-text, XML or HTML file into memory and splits it into articles. A single page goes to {@link WholeFile}. */
+/** Reads a plain-text, XML, HTML or MIME file into memory and splits it into articles. */
 final class FileArticles extends DocumentReader {
     private static final int SHARED_COLUMNS = 100;
 
@@ -47,6 +48,7 @@ final class FileArticles extends DocumentReader {
             switch (format) {
                 case XML -> readXml(bytes);
                 case HTML -> readHtml(bytes);
+                case MHTML -> readMessage(bytes);
                 default -> readText(bytes);
             }
         }
@@ -79,25 +81,35 @@ final class FileArticles extends DocumentReader {
         }
     }
 
-    private void readHtml(byte[] bytes) throws IOException {
-        // The markers are ASCII, so a single page need not be decoded twice.
-        if (options.whole()
-                || EmbeddedHtml.roots(new String(bytes, StandardCharsets.ISO_8859_1)
-                                        .replaceFirst("^\u00EF\u00BB\u00BF", ""))
-                                .size()
-                        == 1) {
-            try (WholeFile page = new WholeFile(new ByteArrayInputStream(bytes), name, format, options)) {
-                Optional.ofNullable(page.next()).ifPresent(documents::add);
-                notices.addAll(page.notices);
-                replaced += page.replaced();
-            }
-            return;
-        }
-        List<String> pages = EmbeddedHtml.roots(markup(bytes, options.encoding()));
+    private void readHtml(byte[] bytes) {
+        String html = markup(bytes, options.encoding());
+        String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("^\u00EF\u00BB\u00BF", "");
+        boolean single = options.whole() || EmbeddedHtml.roots(ascii).size() == 1;
+        List<String> pages = single ? List.of(html) : EmbeddedHtml.roots(html);
         for (int i = 0; i < pages.size(); i++) {
-            documents.add(Document.ofPage(
-                    id(i, pages.size()), pages.get(i), false, InputFiles.shown(name), origin(format), notices));
+            addPage(id(i, pages.size()), pages.get(i));
         }
+    }
+
+    private void readMessage(byte[] bytes) {
+        List<MimeMessage> messages =
+                MimeMessage.parseAll(bytes, options.encoding(), notice -> notices.add(notice, InputFiles.shown(name)));
+        if (messages.isEmpty()) {
+            throw new MalformedDataException(0, "a message without text", "a page");
+        }
+        for (MimeMessage message : messages) {
+            String id = id(documents.size(), documents.size() + 1);
+            replaced += message.source().replaced();
+            if (message.isPage()) {
+                addPage(id, message.source().text());
+            } else {
+                add(id, message.source().text(), origin(format));
+            }
+        }
+    }
+
+    private void addPage(String id, String html) {
+        documents.add(Document.ofPage(id, html, options.whole(), InputFiles.shown(name), origin(format), notices));
     }
 
     private void readText(byte[] bytes) {

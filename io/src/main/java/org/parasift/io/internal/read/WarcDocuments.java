@@ -34,14 +34,7 @@ final class WarcDocuments extends DocumentReader {
     /** The total size of the open pages, in bytes. */
     private long held;
 
-    private static final class Segments {
-        final WarcRecords.Entry first;
-        final ByteArrayOutputStream block = new ByteArrayOutputStream();
-
-        Segments(WarcRecords.Entry first) {
-            this.first = first;
-        }
-
+    private record Segments(WarcRecords.Entry first, ByteArrayOutputStream block) {
         long size() {
             return first.size() + (long) block.size();
         }
@@ -115,7 +108,7 @@ final class WarcDocuments extends DocumentReader {
         String page = origin.isEmpty() ? record.field("WARC-Record-ID") : origin;
         Segments segments = open.get(page);
         if (segments == null) {
-            segments = new Segments(record);
+            segments = new Segments(record, new ByteArrayOutputStream());
             open.put(page, segments);
             held += segments.size();
         }

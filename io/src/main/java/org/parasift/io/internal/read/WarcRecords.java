@@ -19,8 +19,8 @@ import org.parasift.train.io.RecordOptions;
 final class WarcRecords {
     private static final byte[] VERSION = "WARC/".getBytes(StandardCharsets.US_ASCII);
     private static final int BUFFER = 1 << 16;
-    private static final int LONGEST_LINE = 1 << 16;
-    private static final int MOST_FIELDS = 1000;
+    private static final int MAX_LINE_LENGTH = 1 << 16;
+    private static final int MAX_FIELDS = 1000;
 
     /** {@code address ip-address date content-type length}, with more before the length in version 2. */
     private static final Pattern ARC = Pattern.compile("([a-zA-Z][\\w+.-]*:\\S*) \\S+ \\d{8,14} (\\S.*)? ?\\b(\\d+)");
@@ -51,11 +51,11 @@ final class WarcRecords {
 
         /** Returns the size of the header in chars plus that of the block in bytes. */
         long size() {
-            long size = block.length;
-            for (Map.Entry<String, String> field : fields.entrySet()) {
-                size += field.getKey().length() + field.getValue().length();
-            }
-            return size;
+            return block.length
+                    + fields.entrySet().stream()
+                            .mapToLong(field ->
+                                    field.getKey().length() + field.getValue().length())
+                            .sum();
         }
     }
 
@@ -107,7 +107,7 @@ final class WarcRecords {
     private Map<String, String> fields() throws IOException {
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         String name = "";
-        for (String line = line(); !line.isEmpty() && fields.size() < MOST_FIELDS; line = line()) {
+        for (String line = line(); !line.isEmpty() && fields.size() < MAX_FIELDS; line = line()) {
             int colon = line.indexOf(':');
             if (line.charAt(0) == ' ' || line.charAt(0) == '\t') {
                 String folded = line.strip();
@@ -266,7 +266,7 @@ final class WarcRecords {
         int b = peek();
         for (; b >= 0 && b != '\n'; b = peek()) {
             next++;
-            if (line.length() < LONGEST_LINE) {
+            if (line.length() < MAX_LINE_LENGTH) {
                 line.append((char) b);
             }
         }
