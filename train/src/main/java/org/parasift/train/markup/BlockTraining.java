@@ -46,10 +46,8 @@ public final class BlockTraining<T> {
     }
 
     /**
-     * Fits a model.
+     * Fits a model to the selected pages, and adds entries to its manifest.
      *
-     * @param selected the pages to train on
-     * @param manifest entries to add to the model's manifest
      * @param offset the log-odds added to the second stage; a negative value keeps more text
      * @throws TooFewRowsException if the pages are from fewer than two sites
      */

@@ -138,13 +138,7 @@ public final class MarkupTraining {
         blocks.add(page, page.site(), rows, labels, weights);
     }
 
-    /**
-     * Fits a model.
-     *
-     * @param selected the pages to train on
-     * @param manifest entries to add to the model's manifest
-     * @throws TooFewRowsException if the pages are from fewer than two sites
-     */
+    /** Fits a model to the selected pages; throws {@link TooFewRowsException} if they are from fewer than two sites. */
     public MarkupModel fit(Predicate<LabelledPage> selected, Map<String, String> manifest) {
         return blocks.fit(selected, manifest, 0);
     }

@@ -28,12 +28,7 @@ final class SyntheticMarkup {
     private final Set<String> open = new HashSet<>();
     private List<String> words = List.of();
 
-    /**
-     * A changed page.
-     *
-     * @param story the added lines that are story text
-     * @param open the added lines that are not trained on
-     */
+    /** A changed page, with the added lines that are story text and those that are left out of training. */
     record Page(String html, Set<String> story, Set<String> open) {}
 
     SyntheticMarkup(List<LabelledPage> pages, long seed) {

@@ -25,11 +25,7 @@ public final class WordGrams {
     /** The precision, recall and F1 of one page. */
     public record Score(double precision, double recall, double f1) {}
 
-    /**
-     * Scores an extracted text.
-     *
-     * @param forgiven passages that count as neither right nor wrong unless the ground truth has them
-     */
+    /** Scores an extracted text. Forgiven passages are neither right nor wrong unless the ground truth has them. */
     public static Score score(String actual, String extracted, List<String> forgiven) {
         String truth = spaced(actual);
         String text = spaced(extracted);

@@ -3,15 +3,15 @@ package org.parasift.train.news;
 import java.util.Locale;
 import java.util.Set;
 
-/** Whether an article is about geopolitics: as its label says, else by the topic that the AllSides collection gives it. */
+/** The topic of an article, taken from its label or else from its topic in the AllSides collection. */
 public enum ArticleSubject {
-    /** About states and what they do to each other. */
+    /** Relations between states. */
     GEOPOLITICS,
-    /** About something else, but with a bearing on geopolitics: border policy, an inquiry into a foreign state's meddling … */
+    /** A domestic story with a foreign side, such as border policy or an inquiry into foreign interference. */
     MIXED,
-    /** It has no label, and its topic could be anything. */
+    /** Unlabelled, with an ambiguous topic. */
     UNCLEAR,
-    /** About something else: elections, health, sport, culture … */
+    /** Another topic, such as elections, health, sport or culture. */
     OTHER;
 
     private static final Set<String> GEOPOLITICAL = Set.of(
@@ -70,12 +70,12 @@ public enum ArticleSubject {
             "facts_and_fact_checking",
             "bridging_divides");
 
-    /** As label files and reports have it: {@code geopolitics}, {@code mixed}, {@code unclear} or {@code other}. */
+    /** Returns the lower-case name, as used in label files and reports. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The subject that a topic of the collection stands for. */
+    /** Maps a topic of the AllSides collection. */
     public static ArticleSubject of(String topic) {
         return GEOPOLITICAL.contains(topic) ? GEOPOLITICS : AMBIGUOUS.contains(topic) ? UNCLEAR : OTHER;
     }

@@ -50,14 +50,8 @@ public final class BuiltInTraining {
     }
 
     /**
-     * Trains the built-in model and records its metrics on {@link HeldOutSets} in the manifest.
-     *
-     * @param folder the data folder; see {@link NewsDataReader}
-     * @param labels the project's label files
-     * @param seed the random seed
-     * @param progress receives a message after each step, and the metrics
-     * @return the model, including its topic model
-     * @throws IOException if the data cannot be read
+     * Trains the built-in model and its topic model on a {@link NewsDataReader} folder. Its metrics on the {@link
+     * HeldOutSets} go to the manifest and to {@code progress}.
      */
     public static Model run(Path folder, LabelFiles labels, long seed, Consumer<String> progress) throws IOException {
         NewsData data = NewsDataReader.read(folder, labels);
@@ -104,16 +98,7 @@ public final class BuiltInTraining {
         return model.withManifest(manifest);
     }
 
-    /**
-     * Trains a model with other data or settings.
-     *
-     * @param data the training data
-     * @param settings the hyperparameters
-     * @param seed the random seed
-     * @param threads the number of folds to train in parallel
-     * @param progress receives a message after each step
-     * @return the model and its cross-validation results
-     */
+    /** Trains a model with other data or settings, fitting up to {@code threads} folds in parallel. */
     public static Result run(NewsData data, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
         NewsFolds folds = NewsFolds.bySite(data, FOLDS, seed);
         List<Model> models = models(folds, settings, seed, threads, progress);
@@ -121,16 +106,7 @@ public final class BuiltInTraining {
                 CrossValidation.of(folds, models.subList(0, FOLDS)).anySubject(), models.get(FOLDS), settings, seed);
     }
 
-    /**
-     * Trains both stages for each fold and for all data.
-     *
-     * @param folds the folds by site
-     * @param settings the hyperparameters
-     * @param seed the random seed
-     * @param threads the number of folds to train in parallel
-     * @param progress receives a message after each step
-     * @return uncalibrated models: one per fold, then the one fitted on all data
-     */
+    /** Trains both stages, and returns uncalibrated models: one per fold by site, then one fitted on all data. */
     public static List<Model> models(
             NewsFolds folds, NewsSettings settings, long seed, int threads, Consumer<String> progress) {
         NewsData data = folds.data();
@@ -150,14 +126,7 @@ public final class BuiltInTraining {
         return models.stream().map(model -> model.withManifest(manifest)).toList();
     }
 
-    /**
-     * Describes the inputs of a training run.
-     *
-     * @param folds the folds by site
-     * @param settings the hyperparameters
-     * @param seed the random seed
-     * @return text that differs if the data, settings, number of folds or seed differ
-     */
+    /** Returns a text that differs if the data, settings, number of folds or seed differ. */
     public static String fingerprint(NewsFolds folds, NewsSettings settings, long seed) {
         return folds.data().hashes() + "\n" + settings + "\n" + folds.folds() + " folds, seed " + seed;
     }

@@ -12,34 +12,28 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.ColumnTable;
 
 /**
- * The training data of the second trees: paragraphs with the first scores of their surroundings, in one table for site spam and
- * in one for prose of other stories. One model gives all first scores, so only articles that it was not trained on belong here.
+ * Holds the second-stage training rows, in one table for boilerplate and one for text from unrelated articles. One
+ * model gives all first-stage scores, so add only articles that it was not trained on.
  */
 final class ContextTable {
-    /** Columns that depend on words: the first scores include them already, and with them trees learn single sites by heart. */
+    /** Word-based columns. The first-stage scores already include them, and they let the trees memorize sites. */
     private static final Pattern HIDDEN =
             Pattern.compile("(text:(spam|headline|other-subjects)|cues:|position:|memory:|shape:folded).*");
 
-    /**
-     * In an article with {@code n} times as many lines of spam as of the story, a line of the story has the weight {@code n}, up to
-     * this: else few wrong lines of the story would cost less than they gain among the spam.
-     */
+    /** Caps the weight of story lines, which is the article's ratio of spam to story so that losing them stays costly. */
     private static final double MOST_BALANCE = 8;
 
-    /**
-     * Of the easy paragraphs, whose first score leaves hardly a doubt that they belong to the story, one in so many is used, with the
-     * weight of all.
-     */
+    /** One in this many clear story paragraphs is used, with a correspondingly higher weight. */
     private static final int EASY_SHARE = 10;
 
     private static final float EASY_SPAM = -5;
     private static final float OBVIOUS_SPAM = 4;
     private static final float EASY_FOREIGN = -4;
 
-    /** Weight of prose of other stories, which is rare even in the synthetic articles and known nowhere else. */
+    /** The weight of unrelated text, which occurs only in synthetic articles and is rare even there. */
     private static final float WEIGHT_OF_FOREIGN = 3;
 
-    /** Weight of the story's own prose in real articles, where it is learned against that of others. */
+    /** The weight of real story text as the negative class for unrelated text. */
     private static final float WEIGHT_OF_OWN = 0.5f;
 
     private static final float WEIGHT_OF_WEB_PROSE = 0.05f;
@@ -52,7 +46,6 @@ final class ContextTable {
     private int easy;
     private int easyForeign;
 
-    /** @param first gives first scores */
     ContextTable(Model first) {
         List<String> columns = first.secondColumns();
         context = new ContextRows(first);
@@ -128,7 +121,7 @@ final class ContextTable {
         }
     }
 
-    /** The weight of the story's lines by article: the number of lines of spam for each of them, from 1 to {@link #MOST_BALANCE}. */
+    /** Returns each article's ratio of spam lines to story lines, from 1 to {@link #MOST_BALANCE}. */
     private static Map<String, Double> balance(List<Example> rows) {
         Map<String, int[]> counts = new HashMap<>();
         for (Example row : rows) {

@@ -19,9 +19,7 @@ import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.fit.TreeSpec;
 
-/**
- * Trains the second-stage model by stacking. Each row's first-stage scores come from a model trained without its site.
- */
+/** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
 public final class ContextTraining {
     private static final TreeSpec SITE_SPAM = new TreeSpec(220, 5, 0.1, 0.8, 0.4, 2, 5);
     private static final TreeSpec FOREIGN_PROSE = new TreeSpec(70, 5, 0.14, 0.8, 0.4, 5, 5);
@@ -38,13 +36,13 @@ public final class ContextTraining {
     private static final double WEIGHT_OF_PAGES = 0.15;
     private static final double WEIGHT_OF_WEB = 0.15;
 
-    /** Kinds of spam that is spam in any article. */
+    /** The kinds of spam that are spam in any article. */
     private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
 
-    /** The share of a story's paragraphs that the score for prose of other stories may cost. */
+    /** The fraction of story paragraphs that the score for unrelated text may drop. */
     private static final double LOST = 0.002;
 
-    /** Log-odds below those of any score, so that a score with this base is never the greatest. */
+    /** A base score so low that its output is never the greatest. */
     private static final double NEVER = -1000;
 
     private final CrossValidation first;
@@ -52,20 +50,12 @@ public final class ContextTraining {
     private final List<ContextTable> tables;
     private final long seed;
 
-    /**
-     * What is added to each of the two second scores: to that for site spam, so that 0 is an even chance; to that for prose of other
-     * stories, so that it costs a share of {@link #LOST} of the stories.
-     */
+    /** Offsets that make 0 an even chance of boilerplate, and make the second score drop {@link #LOST} of the story. */
     private double[] base = {0, 0};
 
     private @Nullable Fitted whole;
 
-    /**
-     * Extracts the second-stage rows of every fold.
-     *
-     * @param first the cross-validated first stage
-     * @param seed the random seed
-     */
+    /** Extracts the second-stage rows of every fold of the cross-validated first stage. */
     public ContextTraining(CrossValidation first, long seed) {
         this.first = first;
         this.seed = seed;
@@ -91,15 +81,11 @@ public final class ContextTraining {
                 .toList();
     }
 
-    /** Trees for each of the two second scores. */
     private record Fitted(Trees siteSpam, Trees foreignProse) {}
 
     /**
-     * Cross-validates the second stage. It also fits an offset for each score, which corrects the extra weight of story
-     * lines in training.
-     *
-     * @param progress receives a message when the trees are trained
-     * @return the same folds, with second-stage trees trained without each fold
+     * Returns the same folds with second-stage trees trained without each. It also fits an offset for each score, which
+     * corrects the extra weight of story lines in training.
      */
     public CrossValidation heldOut(Consumer<String> progress) {
         List<Fitted> all = IntStream.range(-1, tables.size())
@@ -115,7 +101,7 @@ public final class ContextTraining {
         return heldOut(fitted, model -> model);
     }
 
-    /** The log-odds that a share of {@link #LOST} of the paragraphs of stories exceeds. */
+    /** Returns the log-odds that the fraction {@link #LOST} of story paragraphs exceeds. */
     private static double bar(CrossValidation foreignOnly) {
         double[] story = foreignOnly.predictions().stream()
                 .filter(row -> !NewsData.isSpam(row.example()))

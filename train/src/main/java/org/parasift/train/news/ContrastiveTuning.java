@@ -19,10 +19,10 @@ final class ContrastiveTuning {
     private static final double RATE = 0.02;
     private static final double TEMPERATURE = 0.2;
 
-    /** Word dropout: the share of the words that a batch keeps, so that no single word is enough to find an article. */
+    /** The fraction of words that survive word dropout, so that no single word identifies an article. */
     private static final double WORDS_SEEN = 0.6;
 
-    /** The share of batches with hard negatives: the nearest articles among {@link #CANDIDATES} times as many. */
+    /** The fraction of batches with hard negatives: the nearest among {@link #CANDIDATES} times as many articles. */
     private static final double NEAR_SHARE = 0.5;
 
     private static final int CANDIDATES = 8;
@@ -30,10 +30,10 @@ final class ContrastiveTuning {
     private static final int FEWEST_PARAGRAPHS = 4;
     private static final int FEWEST_ARTICLES = 16;
 
-    /** The rest of an article is at most so many of its paragraphs, drawn at random. */
+    /** The maximum number of random paragraphs that represent the rest of an article. */
     private static final int MOST_OTHERS = 8;
 
-    /** An article adds a draw for each of its paragraphs to an epoch, up to so many. */
+    /** The maximum number of draws that an article adds to an epoch, at one per paragraph. */
     private static final int MOST_DRAWS = 40;
 
     private static final float FIRST_SQUARE = 1e-8f;
@@ -113,7 +113,7 @@ final class ContrastiveTuning {
         return batch;
     }
 
-    /** Of many random articles those that are nearest to one. */
+    /** Returns the nearest neighbours of one article within a random sample. */
     private int[] nearestArticles(float[][] directions) {
         float[] centre = directions[random.nextInt(articles.length)];
         int[] candidates = Arrays.stream(randomArticles(CANDIDATES * BATCH))
@@ -133,7 +133,7 @@ final class ContrastiveTuning {
                 .toArray();
     }
 
-    /** The direction of each article: the sum of its words' vectors at length 1. */
+    /** Returns the normalized sum of each article's word vectors. */
     private float[][] directions() {
         float[][] directions = new float[articles.length][dimensions];
         for (int a = 0; a < articles.length; a++) {
@@ -142,7 +142,7 @@ final class ContrastiveTuning {
         return directions;
     }
 
-    /** Adds up the gradients of a batch: each paragraph must find the rest of its article among those of all. */
+    /** Accumulates the gradients of matching each paragraph with the rest of its article. */
     private void addGradients(int[] batch) {
         TextVectors paragraphs = new TextVectors(batch.length);
         TextVectors rests = new TextVectors(batch.length);
@@ -183,7 +183,7 @@ final class ContrastiveTuning {
         rests.backpropagate();
     }
 
-    /** What is seen of an article's other paragraphs. */
+    /** Samples an article's other paragraphs. */
     private int[][] others(int[][] article, int own) {
         int[][] others = new int[article.length - 1][];
         System.arraycopy(article, 0, others, 0, own);
@@ -212,7 +212,7 @@ final class ContrastiveTuning {
         return Arrays.copyOf(seen, size);
     }
 
-    /** AdaGrad: a step against each gradient, shorter where there were many. */
+    /** Takes one AdaGrad step. */
     private void step(float rate) {
         for (int word : touchedWords) {
             float[] vector = vectors[word];
@@ -237,7 +237,7 @@ final class ContrastiveTuning {
         return into;
     }
 
-    /** Makes the length 1 and returns what it was. */
+    /** Scales a vector to unit length and returns its previous length. */
     private static float normalize(float[] vector) {
         float length = (float) Math.sqrt(Lexicon.dot(vector, vector)) + SHORTEST;
         for (int d = 0; d < vector.length; d++) {
@@ -255,7 +255,7 @@ final class ContrastiveTuning {
     /** The vectors of a batch's paragraphs, or of the rests of their articles, and the gradients on them. */
     private final class TextVectors {
         final float[][] directions;
-        /** Of each text how the loss changes with its direction. */
+        /** The gradient of the loss with respect to each text's direction. */
         final float[][] slopes;
 
         private final int[][][] words;

@@ -18,26 +18,14 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Prediction;
 
-/**
- * A classifier for each fold, trained without it, and its predictions for the fold's labelled rows.
- *
- * @param folds the folds of the training data
- * @param classifiers the classifier of each fold
- * @param predictions the predictions for the counted labelled rows, fold by fold
- */
+/** A classifier for each fold, trained without it, and its predictions for the fold's counted rows, in fold order. */
 public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classifiers, List<Prediction> predictions) {
     public CrossValidation {
         classifiers = List.copyOf(classifiers);
         predictions = List.copyOf(predictions);
     }
 
-    /**
-     * Trains a model for each fold.
-     *
-     * @param trainer trains a model; called by several threads if {@code threads} is more than one
-     * @param threads the number of models fitted in parallel
-     * @param progress receives a message for each finished model
-     */
+    /** Trains a model for each fold, calling {@code trainer} from up to {@code threads} threads. */
     public static CrossValidation fit(
             NewsFolds folds, Function<NewsData, Model> trainer, int threads, Consumer<String> progress) {
         return of(folds, new CrossValidator(threads).map(folds.folds(), fold -> {

@@ -26,7 +26,6 @@ final class DraftArticle {
     /** Sentences of the story that the draft does not contain yet. */
     final List<String> unused = new ArrayList<>();
 
-    /** The labelled articles that are long enough to copy from. */
     final List<List<Example>> articles;
 
     final List<String> titles;

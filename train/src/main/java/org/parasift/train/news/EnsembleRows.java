@@ -13,13 +13,13 @@ import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.fit.TreeSpec;
 
-/** The training data of one ensemble of trees: paragraphs as rows of columns, some of which are hidden from it. */
+/** The training rows of one tree ensemble, with some columns hidden. */
 final class EnsembleRows {
     private final ColumnTable table;
     private final float[] row;
     private final Page page = new Page();
 
-    /** No rows yet; columns that match {@code hiddenNames} are hidden. */
+    /** Creates an empty table that hides the columns matching {@code hiddenNames}. */
     EnsembleRows(List<String> columns, Pattern hiddenNames) {
         this.table = new ColumnTable(columns, hiddenNames);
         this.row = new float[columns.size()];

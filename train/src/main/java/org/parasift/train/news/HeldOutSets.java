@@ -19,21 +19,13 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 
-/**
- * The sets of articles on which the built-in model's metrics are reported. None was selected for its content.
- *
- * @param sets the rows of each set, by name
- */
+/** The named sets of rows on which the built-in model's metrics are reported. None was selected for its content. */
 public record HeldOutSets(Map<String, List<Example>> sets) {
     private static final int UNUSUAL = 400;
 
     /**
-     * Reads the sets: older articles, recent articles (including those whose licence forbids training), and whole pages by format.
-     *
-     * @param folder the data folder
-     * @param data the training data read from it, which has the revised labels
-     * @return the sets whose files exist
-     * @throws IOException if a file cannot be read
+     * Reads the sets whose files exist: older articles with the revised labels of {@code data}, recent articles
+     * (including those whose licence forbids training), and whole pages by format.
      */
     public static HeldOutSets read(Path folder, NewsData data) throws IOException {
         Map<String, List<Example>> labelled = Example.byArticle(data.labelled());
@@ -64,13 +56,8 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
     }
 
     /**
-     * Generates unusual articles from the held-out articles of a fold, for measuring the rules that are meant for them.
-     *
-     * @param folds the folds by site
-     * @param fold the fold
-     * @param foreign paragraphs in other languages, to be quoted in English articles
-     * @param seed the random seed
-     * @return the certain rows of articles with scraping defects, without line breaks, or with such a quotation
+     * Generates the certain rows of unusual articles from a fold, for measuring the rules that are meant for them. They
+     * have scraping defects, no line breaks, or a quotation from the {@code foreign} paragraphs.
      */
     public static List<Example> unusual(NewsFolds folds, int fold, List<String> foreign, long seed) {
         NewsData all = folds.data();
@@ -106,11 +93,8 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
     }
 
     /**
-     * Predicts every set with the fold models that were trained without each row's site.
-     *
-     * @param bySite cross-validation by site, without calibration
-     * @param decisions the calibration and thresholds to apply
-     * @return each set's predictions, labelled spam if the paragraph is dropped; uncertain rows are skipped
+     * Predicts every set's certain rows with the uncalibrated fold models trained without their sites, then applies
+     * {@code decisions}. A prediction is labelled spam if the paragraph is dropped.
      */
     public Map<String, List<Prediction>> predict(CrossValidation bySite, NewsDecisions decisions) {
         List<ParagraphClassifier> classifiers = bySite.models().stream()

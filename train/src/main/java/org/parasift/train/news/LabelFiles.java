@@ -19,8 +19,6 @@ import org.parasift.train.topic.TopicData;
  */
 public record LabelFiles(List<Path> paragraphs, Optional<Path> subjects) {
     private static final String SUBJECTS = "subjects.csv";
-
-    /** No label files. */
     public static final LabelFiles NONE = new LabelFiles(List.of(), Optional.empty());
 
     public LabelFiles {

@@ -18,27 +18,19 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Learns a {@link Lexicon} from articles without labels: the idf and a vector of each content word. Words that have the same
- * words around them in prose get similar vectors: those of the truncated singular value decomposition of {@link PmiMatrix},
- * each dimension weighted by the root of its singular value (Levy, Goldberg and Dagan 2015), as long as the word's idf.
- * {@link ContrastiveTuning} then moves them so that paragraphs are near their own article.
+ * Learns a {@link Lexicon}, the idf and a vector for each content word, from unlabelled articles. The vectors are the
+ * truncated SVD of a {@link PmiMatrix}, with each dimension weighted by the square root of its singular value (Levy,
+ * Goldberg and Dagan 2015). They are scaled to the word's idf and refined by {@link ContrastiveTuning}.
  */
 final class LexiconLearner {
     private static final int LEAST_ARTICLES = 3;
 
-    /** A paragraph of fewer words says too little of its article. */
+    /** Shorter paragraphs say too little about their article. */
     private static final int PROSE_WORDS = 8;
 
     private LexiconLearner() {}
 
-    /**
-     * Learns a lexicon.
-     *
-     * @param articles to learn from
-     * @param words at most so many words, the most frequent
-     * @param dimensions of the vectors, fewer if there are few articles or words; 0 for none
-     * @param epochs of {@link ContrastiveTuning}
-     */
+    /** Learns up to {@code words} frequent words. Small data gives fewer dimensions, and 0 dimensions gives no vectors. */
     static Lexicon learn(
             List<Article> articles, Tokenizer tokenizer, int words, int dimensions, int epochs, long seed) {
         Map<Long, Integer> frequency = new HashMap<>();
@@ -76,7 +68,7 @@ final class LexiconLearner {
         return Lexicon.learned(unknown, keys, idf, vectors);
     }
 
-    /** Gives a vector a length, unless it has none. */
+    /** Scales a non-zero vector to a length. */
     private static void stretch(float[] vector, float length) {
         double square = 0;
         for (float number : vector) {
@@ -109,7 +101,7 @@ final class LexiconLearner {
         return prose.toArray(int[][]::new);
     }
 
-    /** The different content words of an article. */
+    /** Returns the distinct content words of an article. */
     private static Set<Long> contentWords(Article article, Tokenizer tokenizer) {
         Set<Long> words = new HashSet<>();
         char[] text = article.text().toCharArray();

@@ -11,19 +11,11 @@ import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
 import org.parasift.token.Tokenizer;
 
-/**
- * Learns a {@link LineMemory}: which lines stand in several articles, word for word or but for names and numbers. What a site
- * adds to its pages recurs; an article's own text does not.
- */
+/** Learns a {@link LineMemory}: the lines that recur across articles, exactly or apart from names and numbers. */
 final class LineMemoryLearner {
     private LineMemoryLearner() {}
 
-    /**
-     * Counts the lines of articles.
-     *
-     * @param cluster of an article: among near-duplicates a line counts once, for they are one story
-     * @param least number of stories in which a line must stand to be remembered
-     */
+    /** Stores the lines that appear in at least {@code least} stories. A cluster of near-duplicates is one story. */
     static LineMemory learn(
             List<RawArticle> articles, ToIntFunction<RawArticle> cluster, int least, Tokenizer tokenizer) {
         Map<Long, Count> lines = new HashMap<>();
@@ -54,7 +46,7 @@ final class LineMemoryLearner {
                 kept.stream().mapToInt(line -> line.getValue().sites).toArray());
     }
 
-    /** In how many articles of how many sites a line stands; they come site by site. */
+    /** Counts the articles and sites that contain a line. Articles must arrive grouped by site. */
     private static final class Count {
         private int articles;
         private int sites;

@@ -42,7 +42,6 @@ public record NewsData(
     /** The label of story text. */
     public static final String ON_TOPIC = "on-topic";
 
-    /** All labels, sorted. */
     public static final List<String> LABELS = List.of(ON_TOPIC, SPAM);
 
     /** Starts the ID of a page labelled from a benchmark's ground truth. */
@@ -59,12 +58,11 @@ public record NewsData(
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
     }
 
-    /** Whether the label of a row is {@link #SPAM}. */
     public static boolean isSpam(Example row) {
         return row.label().equals(SPAM);
     }
 
-    /** The number of every article's cluster, whatever the order they come in. */
+    /** Returns every article's cluster number, independent of input order. */
     static Map<String, Integer> clusters(List<Example> labelled, List<Example> pages, List<RawArticle> raw) {
         SortedMap<String, Article> articles = new TreeMap<>();
         labelled.forEach(row -> articles.putIfAbsent(row.article().id(), row.article()));
@@ -79,12 +77,12 @@ public record NewsData(
         return numbers;
     }
 
-    /** The same without everything of some sites. */
+    /** Returns a copy without the given sites. */
     public NewsData withoutSites(Set<String> sites) {
         return without(sites::contains, Set.of());
     }
 
-    /** The same without some clusters of near-duplicates. */
+    /** Returns a copy without the given clusters of near-duplicates. */
     public NewsData withoutClusters(Set<Integer> clusters) {
         return without(site -> false, clusters);
     }
@@ -111,7 +109,7 @@ public record NewsData(
         return with(labelled, pages.stream().filter(row -> !isWebPage(row)).toList(), raw, headlines);
     }
 
-    /** The same with other sites of labelled and raw articles, by the article's id and its site. */
+    /** Returns a copy in which each article's site is derived from its id and current site. */
     NewsData withSites(BinaryOperator<String> site) {
         return with(
                 labelled.stream()
@@ -124,23 +122,23 @@ public record NewsData(
                 headlines);
     }
 
-    /** The same with other texts, of which the clusters are known. */
+    /** Returns a copy with other texts, whose clusters must be known. */
     public NewsData with(
             List<Example> newLabelled, List<Example> newPages, List<RawArticle> newRaw, List<String> newHeadlines) {
         return new NewsData(newLabelled, newPages, newRaw, newHeadlines, clickbait, cluster, chosen, hashes);
     }
 
-    /** The number of an article's cluster; -1 of one that is not known. */
+    /** Returns an article's cluster number, or -1 if it is unknown. */
     public int clusterOf(String article) {
         return cluster.getOrDefault(article, -1);
     }
 
-    /** The clusters that a labelled article is in. */
+    /** Returns the clusters that contain a labelled article. */
     Set<Integer> labelledClusters() {
         return labelled.stream().map(row -> clusterOf(row.article().id())).collect(Collectors.toSet());
     }
 
-    /** The names of the sites that labelled articles are from. */
+    /** Returns the sites of the labelled articles. */
     Set<String> sites() {
         return labelled.stream()
                 .map(Example::site)

@@ -49,7 +49,7 @@ public final class NewsDataReader {
     private static final List<ArticleSubject> SUBJECTS =
             List.of(ArticleSubject.GEOPOLITICS, ArticleSubject.MIXED, ArticleSubject.OTHER);
 
-    /** Stands for a line of invisible marks, which label files count. */
+    /** Replaces a line of invisible characters, which label files count as a paragraph. */
     private static final String INVISIBLE = "-";
 
     /** The label file whose rows replace labels in the data folder's own files. */
@@ -62,15 +62,7 @@ public final class NewsDataReader {
 
     private NewsDataReader() {}
 
-    /**
-     * Reads a data folder.
-     *
-     * @param folder the folder
-     * @param labels the label files
-     * @return the data
-     * @throws InputException if a file is invalid
-     * @throws IOException if a file cannot be read
-     */
+    /** Reads a data folder and its label files; throws {@link InputException} if a file is invalid. */
     public static NewsData read(Path folder, LabelFiles labels) throws IOException {
         return new NewsDataReader().all(folder, labels);
     }
@@ -188,7 +180,7 @@ public final class NewsDataReader {
                 .toList();
     }
 
-    /** The same with the domain as its site, in place of a source such as {@code cleaneval www.example.org}. */
+    /** Replaces a source such as {@code cleaneval www.example.org} with its domain. */
     private static Example withDomain(Example row) {
         return row.at(domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
     }
@@ -243,7 +235,7 @@ public final class NewsDataReader {
         }
     }
 
-    /** The same articles with the subjects that their labels give. */
+    /** Applies the topic labels to the articles. */
     private List<RawArticle> withSubjects(List<RawArticle> raw, Path file) throws IOException {
         List<String> known = SUBJECTS.stream().map(ArticleSubject::text).toList();
         SubjectTable table = SubjectTable.read(file, known);
@@ -262,12 +254,7 @@ public final class NewsDataReader {
                 .toList();
     }
 
-    /**
-     * Labels without text, joined with the articles that they name.
-     *
-     * @param sources what they may name, by id
-     * @param others articles of label files read before
-     */
+    /** Joins text-free labels with their {@code sources}; {@code others} has the articles of earlier label files. */
     private List<Example> labels(Path file, Map<String, Source> sources, Set<String> others) throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(file.getFileName().toString(), table.hash());

@@ -13,9 +13,6 @@ import org.parasift.train.fit.PlattScaling;
 /**
  * The Platt calibration and decision thresholds of a news model. Both are learned from held-out sites, because a model
  * is overconfident on the sites it was trained on.
- *
- * @param calibration the calibration of the spam probability
- * @param policy the thresholds on calibrated probabilities
  */
 public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy) {
     /** The on-topic recall that the drop threshold must reach on held-out rows. */
@@ -26,18 +23,13 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
 
     private static final double EVEN = 0.5;
 
-    /** The probability of spam from which a paragraph that is not dropped is to be reviewed. */
+    /** The spam probability from which a kept paragraph is marked for review. */
     private static final double REVIEW = 0.2;
 
     /** Probabilities are held this far from 0 and 1, where log-odds are infinite. */
     private static final double CERTAIN = 1e-9;
 
-    /**
-     * Learns from the held-out articles that were not selected for their content.
-     *
-     * @param heldOut cross-validation {@linkplain CrossValidation#anySubject without a topic filter}
-     * @return the decisions
-     */
+    /** Learns from the randomly selected articles of a run {@linkplain CrossValidation#anySubject without topics}. */
     public static NewsDecisions of(CrossValidation heldOut) {
         return of(unselected(heldOut));
     }
@@ -50,12 +42,7 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
                 .toList();
     }
 
-    /**
-     * Learns from held-out predictions.
-     *
-     * @param heldOut uncalibrated predictions for rows of both labels
-     * @return the decisions
-     */
+    /** Learns from uncalibrated held-out predictions for rows of both labels. */
     public static NewsDecisions of(List<Prediction> heldOut) {
         double[] margin = new double[heldOut.size()];
         boolean[] truth = new boolean[margin.length];
@@ -71,12 +58,7 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         return new NewsDecisions(calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, drop));
     }
 
-    /**
-     * Learns the calibration and thresholds of the built-in model.
-     *
-     * @param heldOut cross-validation by site, without a topic filter
-     * @return the decisions
-     */
+    /** Learns the built-in model's calibration and thresholds from cross-validation by site, without a topic filter. */
     public static NewsDecisions ofBuiltIn(CrossValidation heldOut) {
         List<Prediction> rows = unselected(heldOut);
         NewsDecisions usual = of(rows);
@@ -88,28 +70,18 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
                         NewsData.SPAM, REVIEW, Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000));
     }
 
-    /** What must be added to uncalibrated log-odds so that 0 is an even chance. */
+    /** Returns the offset of uncalibrated log-odds that makes 0 an even chance. */
     static double shift(CrossValidation heldOut) {
         Calibration.Platt platt = of(heldOut).calibration();
         return platt.intercept() / platt.slope();
     }
 
-    /**
-     * Sets a model's calibration and thresholds.
-     *
-     * @param model the model
-     * @return the calibrated model
-     */
+    /** Returns a model with this calibration and these thresholds. */
     public Model applyTo(Model model) {
         return model.with(calibration).with(policy);
     }
 
-    /**
-     * Calibrates a prediction.
-     *
-     * @param prediction an uncalibrated prediction
-     * @return the calibrated prediction, with the more probable label
-     */
+    /** Calibrates a prediction and gives it the more probable label. */
     public Prediction applyTo(Prediction prediction) {
         return calibrated(prediction, calibration);
     }

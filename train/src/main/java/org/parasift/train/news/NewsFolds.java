@@ -16,9 +16,8 @@ import java.util.function.Function;
 import org.parasift.train.corpus.Example;
 
 /**
- * The folds of a cross-validation over {@link NewsData}, its articles without labels among them. By article ({@link #byArticle})
- * they say how right a model is on new articles, by site ({@link #bySite}) on new sites. Near-duplicates of a labelled article
- * that is held out are never trained on, whatever their site. The same data and seed give the same folds.
+ * Splits {@link NewsData}, including its unlabelled articles, into cross-validation folds by article or by site.
+ * Near-duplicates of a held-out labelled article are never trained on, whatever their site. Deterministic.
  */
 public final class NewsFolds {
     private final String name;
@@ -46,65 +45,56 @@ public final class NewsFolds {
         holdOutRaw();
     }
 
-    /**
-     * By cluster of near-duplicates.
-     *
-     * @param folds how many parts, at least two
-     */
+    /** Creates two or more folds by cluster of near-duplicates. */
     public static NewsFolds byArticle(NewsData data, int folds, long seed) {
         return new NewsFolds("article", data, false, folds, seed);
     }
 
-    /**
-     * By site; articles of unknown site count as those of one.
-     *
-     * @param folds how many parts, at least two
-     */
+    /** Creates two or more folds by site. Articles of unknown sites count as one site. */
     public static NewsFolds bySite(NewsData data, int folds, long seed) {
         return new NewsFolds("site", data, true, folds, seed);
     }
 
-    /** What is held out, as text for reports: {@code "article"} or {@code "site"}. */
+    /** Returns the held-out unit: {@code "article"} or {@code "site"}. */
     public String name() {
         return name;
     }
 
-    /** All of it. */
     public NewsData data() {
         return data;
     }
 
-    /** The number of parts. */
+    /** Returns the number of folds. */
     public int folds() {
         return labelled.size();
     }
 
-    /** The fold in which a labelled row is held out. */
+    /** Returns the fold in which a labelled row is held out. */
     public int foldOf(Example row) {
         return fold(row.site(), row.article().id());
     }
 
-    /** The fold whose model has not seen a site; the first for one that no model has seen. Only of folds by site. */
+    /** Returns the fold that holds out a site, or 0 for an unknown site. Requires folds by site. */
     public int foldOfSite(String site) {
         return foldOf.getOrDefault(site, 0);
     }
 
-    /** All labelled rows of a part, those that do not count among them. */
+    /** Returns a fold's labelled rows, including uncounted ones. */
     public List<Example> labelled(int fold) {
         return Collections.unmodifiableList(labelled.get(fold));
     }
 
-    /** All rows of a part's pages; none if parts are cut by article, where pages always train. */
+    /** Returns the rows of a fold's pages. Folds by article have none, because pages always train. */
     public List<Example> pages(int fold) {
         return Collections.unmodifiableList(pages.get(fold));
     }
 
-    /** The articles of a part that nobody has labelled and that have no near-duplicate outside of it. */
+    /** Returns a fold's unlabelled articles that have no near-duplicate outside it. */
     public List<RawArticle> raw(int fold) {
         return Collections.unmodifiableList(raw.get(fold));
     }
 
-    /** What a model may be trained on that predicts part {@code fold}. */
+    /** Returns the training data for the model that predicts a fold. */
     public NewsData train(int fold) {
         Set<Integer> clusters = new HashSet<>();
         labelled.get(fold)
@@ -177,7 +167,7 @@ public final class NewsFolds {
         return count;
     }
 
-    /** Holds out those articles without labels whose whole cluster lies in one part. */
+    /** Holds out the unlabelled articles whose whole cluster lies in one fold. */
     private void holdOutRaw() {
         Map<Integer, Set<Integer>> foldsOf = new HashMap<>();
         Set<String> known = new HashSet<>();

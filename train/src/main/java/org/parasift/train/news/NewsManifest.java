@@ -15,7 +15,7 @@ import org.parasift.train.fit.Fitter;
 final class NewsManifest {
     private NewsManifest() {}
 
-    /** The entries that every news model has; may be added to. */
+    /** Returns a mutable map of the entries that every news model has. */
     static Map<String, String> of(NewsData data, NewsSettings settings, long seed) {
         Map<String, String> manifest = new TreeMap<>(Fitter.versions());
         data.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
@@ -34,12 +34,10 @@ final class NewsManifest {
         return rows.stream().map(Example::article).distinct().toList();
     }
 
-    /** The number of rows that count. */
     static String counted(List<Example> rows) {
         return Long.toString(rows.stream().filter(Example::counts).count());
     }
 
-    /** A score with four digits. */
     static String figure(double score) {
         return String.format(Locale.ROOT, "%.4f", score);
     }

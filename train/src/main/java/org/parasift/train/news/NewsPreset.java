@@ -32,9 +32,8 @@ public final class NewsPreset {
     private static final int LONGEST_TITLE = 20;
 
     /**
-     * For any subject, since the subjects of the articles are unknown. With a memory of lines and with self-training, since the
-     * articles without labels are from the sites that the model will be used on. With a higher threshold for foreign prose, which
-     * is recognised less reliably after training on few labels.
+     * Has no topic score, because topics are unknown. Uses line memory and self-training, because the unlabelled
+     * articles come from the target sites. Unrelated text needs a higher threshold after training on few labels.
      */
     private static final NewsSettings SETTINGS =
             NewsSettings.USUAL.anySubject().cautious().selfTrained(0.1f).remembering();
@@ -47,12 +46,7 @@ public final class NewsPreset {
 
     private NewsPreset() {}
 
-    /**
-     * Holds the scores of one cross-validation.
-     *
-     * @param name the unit that was held out: {@code "article"} or {@code "site"}
-     * @param evaluation the scores after calibration
-     */
+    /** The calibrated scores of one cross-validation, named {@code "article"} or {@code "site"} by its held-out unit. */
     public record Part(String name, Evaluation evaluation) {}
 
     /**
@@ -69,14 +63,8 @@ public final class NewsPreset {
     }
 
     /**
-     * Trains and scores the model.
-     *
-     * @param corpus labelled articles, with their sites if known
-     * @param unlabelled other articles, which may include the labelled ones
-     * @param seed the random seed
-     * @param progress receives progress messages
-     * @return the model and its scores
-     * @throws InputException if there is too little data
+     * Trains and scores the model. The unlabelled articles may include the labelled ones. Throws {@link InputException}
+     * if there is too little data.
      */
     public static Result run(Corpus corpus, List<RawArticle> unlabelled, long seed, Consumer<String> progress) {
         check(corpus, unlabelled);

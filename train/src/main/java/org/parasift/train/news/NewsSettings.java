@@ -68,7 +68,6 @@ public record NewsSettings(
     static final String HEADLINE_SCORE = "headline";
     static final String SUBJECT_SCORE = "other-subjects";
 
-    /** The default settings. */
     public static final NewsSettings USUAL = new NewsSettings(
             new TreeSpec(120, 5, 0.13, 0.8, 0.4, 2, 2),
             2400,
@@ -196,12 +195,7 @@ public record NewsSettings(
         return with(trees, splices, surer, subject, selfWeight, memory, leftOut);
     }
 
-    /**
-     * Enables self-training.
-     *
-     * @param weight the weight of confidently predicted unlabelled paragraphs
-     * @return the new settings
-     */
+    /** Returns settings that self-train on confidently predicted unlabelled paragraphs, with the given weight. */
     public NewsSettings selfTrained(float weight) {
         return with(trees, splices, foreign, subject, weight, memory, leftOut);
     }
@@ -216,7 +210,7 @@ public record NewsSettings(
         return with(trees, splices, Optional.empty(), Optional.empty(), 0, memory, leftOut);
     }
 
-    /** The same with other values of the settings in which variants of the recipe differ. */
+    /** Returns a copy with the settings that recipe variants change. */
     public NewsSettings with(
             TreeSpec newTrees,
             int newSplices,
@@ -278,7 +272,6 @@ public record NewsSettings(
                 : new TextScores(names, List.of(), List.of(SPAM_SCORE));
     }
 
-    /** The names of the columns of {@link #recipe()}. */
     List<String> columns() {
         List<String> names = new ArrayList<>();
         for (FeatureFamily family : recipe().families()) {
@@ -289,7 +282,6 @@ public record NewsSettings(
         return names;
     }
 
-    /** The features that the text scores are trained on. */
     FeatureRecipe textRecipe() {
         return new FeatureRecipe(EnumSet.of(Tailoring.ACCENT_APOSTROPHE), List.of(WORDS), WORD_WEIGHTS);
     }

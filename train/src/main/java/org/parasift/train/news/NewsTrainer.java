@@ -27,18 +27,18 @@ import org.parasift.train.news.NewsSettings.Subject;
  * for boilerplate, for text from unrelated articles and optionally for off-topic articles. Training is deterministic.
  */
 public final class NewsTrainer {
-    /** Spliced articles made from each host at most: more of them teach nothing new. */
+    /** More spliced articles per host add no information. */
     private static final int SPLICES_OF_A_HOST = 5;
 
     /** Boilerplate does not depend on the article's topic, and the auxiliary scores have seen the training rows. */
     private static final Pattern HIDDEN_FROM_SITE_SPAM =
             Pattern.compile("text:(other-subjects.*|" + String.join("|", AuxiliaryScores.NAMES) + ")");
 
-    /** Columns for site spam, from which trees for foreign prose would learn artefacts of {@link SyntheticArticles}. */
+    /** Boilerplate columns, from which the trees for unrelated text would learn artefacts of {@link SyntheticArticles}. */
     private static final Pattern HIDDEN_FROM_FOREIGN_PROSE =
             Pattern.compile("(text:(?!other-subjects)|runs:|cues:|memory:).*");
 
-    /** An article is about something else or it is not: its paragraphs do not differ in that. */
+    /** Paragraph-level columns, which say nothing about the article's topic. */
     private static final Pattern HIDDEN_FROM_SUBJECT =
             Pattern.compile("(?!text:other-subjects-(article|lead|whole)$).*");
 
@@ -47,10 +47,6 @@ public final class NewsTrainer {
     /**
      * Trains a model without calibration and with the default decision policy.
      *
-     * @param data the training data
-     * @param settings the hyperparameters
-     * @param seed the random seed
-     * @return the model
      * @throws TooFewRowsException if there is too little data
      * @throws org.parasift.train.fit.ParityException if the exported trees score differently from the trained ones
      */
@@ -58,15 +54,7 @@ public final class NewsTrainer {
         return fit(data, UnsupervisedKnowledge.learn(data, settings, seed), settings, seed);
     }
 
-    /**
-     * Trains a model with word vectors that were already learned.
-     *
-     * @param data the training data
-     * @param known the result of {@link UnsupervisedKnowledge#learn}
-     * @param settings the hyperparameters
-     * @param seed the random seed
-     * @return the model
-     */
+    /** Trains a model with the word vectors from {@link UnsupervisedKnowledge#learn}. */
     public static Model fit(NewsData data, UnsupervisedKnowledge known, NewsSettings settings, long seed) {
         NewsData plain = data.withoutMarkdown();
         List<TextScoreFitter.Score> auxiliary = settings.auxiliaryScores()
@@ -138,7 +126,7 @@ public final class NewsTrainer {
                 .with(new RunSmoothing(1, how.factor() * how.step()));
     }
 
-    /** The weight of a spliced article's row, by its kind, where site spam is learned; foreign prose is not learned there. */
+    /** Returns the weight of a spliced row for the boilerplate trees, which do not learn unrelated text. */
     static float weight(String kind, NewsSettings settings) {
         return switch (kind) {
             case SyntheticArticles.BLURB -> 0;
@@ -162,7 +150,7 @@ public final class NewsTrainer {
                 .toList();
     }
 
-    /** The rows of spliced articles, at most so many of them. */
+    /** Returns the rows of a limited number of spliced articles. */
     static List<Example> synthetic(NewsData data, int most, long seed) {
         if (most == 0) {
             return List.of();
@@ -172,7 +160,7 @@ public final class NewsTrainer {
                 pool, Math.min(most, SPLICES_OF_A_HOST * pool.hosts().size()), seed);
     }
 
-    /** A row for every article of which it is known whether it is about geopolitics, and one for its beginning. */
+    /** Returns two rows for each article with a known topic: the whole text and its beginning. */
     private static List<Example> bySubject(List<RawArticle> raw, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Example> rows = new ArrayList<>();

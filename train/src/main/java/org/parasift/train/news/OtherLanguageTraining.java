@@ -54,13 +54,7 @@ public final class OtherLanguageTraining {
     private final BlockTraining<Text> training;
     private final SplittableRandom random;
 
-    /**
-     * A labelled text.
-     *
-     * @param language a language code, or {@link #SCRAPED}
-     * @param isPage whether it is a whole web page
-     * @param rows one row for each line
-     */
+    /** A labelled text or whole page, with one row per line. Its language is a code or {@link #SCRAPED}. */
     public record Text(String language, boolean isPage, List<Example> rows) {
         /** Returns the story with up to {@code margin} lines on each side. */
         public Text around(int margin) {
@@ -87,15 +81,7 @@ public final class OtherLanguageTraining {
         }
     }
 
-    /**
-     * Reads the texts in other languages and extracts the features of all training texts.
-     *
-     * @param folder the data folder
-     * @param labels the project's label files
-     * @param english the English training data from that folder
-     * @param seed the random seed
-     * @throws IOException if the data cannot be read
-     */
+    /** Reads the texts in other languages from a data folder, and extracts their features and those of {@code english}. */
     public OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, long seed) throws IOException {
         texts = read(folder, labels);
         training = new BlockTraining<>(FIRST, SECOND, seed);
@@ -153,12 +139,7 @@ public final class OtherLanguageTraining {
         return texts;
     }
 
-    /**
-     * Fits a model.
-     *
-     * @param languages selects the languages to train on, besides English
-     * @return the model for {@link org.parasift.classify.Model#withOtherLanguages}
-     */
+    /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
         return training.fit(text -> text.language.equals(ENGLISH) || languages.test(text.language), Map.of(), CAUTION);
     }

@@ -9,24 +9,22 @@ import java.util.stream.IntStream;
  * neighbours' frequencies smoothed by an exponent (Levy, Goldberg and Dagan 2015).
  */
 final class PmiMatrix {
-    /** Words of a paragraph are near each other up to so many places apart; those that are not counted take no place. */
+    /** The maximum distance between neighbours in a paragraph, ignoring uncounted words. */
     private static final int WINDOW = 15;
 
     private static final double SMOOTHING = 0.75;
 
-    /** Of longer texts only every second article is read, or third and so on, to save memory. */
+    /** Larger corpora are sampled by article, to save memory. */
     static final int MOST_WORDS = 1 << 24;
 
-    /** Between paragraphs, in place of a word. */
+    /** Marks a paragraph boundary. */
     private static final int GAP = -1;
 
     private final int[] text;
-    /** The positions of all words, word by word; those of a word begin at {@link #first}. */
+    /** The positions of all words, grouped by word; see {@link #first}. */
     private final int[] positions;
 
     private final int[] first;
-
-    /** How often each word stands near the current one; the first {@link #size} of {@link #near} are those that do. */
     private final int[] times;
 
     private final int[] near;
@@ -62,13 +60,7 @@ final class PmiMatrix {
         near = new int[words];
     }
 
-    /**
-     * Computes the matrix.
-     *
-     * @param articles of each the words of its paragraphs, counted from 0
-     * @param words how many there are
-     * @return a row and a column for each word
-     */
+    /** Computes a matrix of {@code words} rows and columns from the zero-based word indexes of each article's paragraphs. */
     static SparseMatrix of(List<int[][]> articles, int words) {
         return new PmiMatrix(articles, words).matrix(words);
     }
@@ -102,7 +94,7 @@ final class PmiMatrix {
         return matrix;
     }
 
-    /** Counts the words near a word, itself left out. */
+    /** Counts a word's neighbours, excluding itself. */
     private void count(int word) {
         while (size > 0) {
             times[near[--size]] = 0;

@@ -41,13 +41,8 @@ public record RecentArticles(
     private record Source(String text, String site) {}
 
     /**
-     * Joins the labels with their texts.
-     *
-     * @param folder the data folder
-     * @param labels the project's label files
-     * @return the rows; none if the texts or the labels are missing
-     * @throws InputException if a label does not match a paragraph
-     * @throws IOException if a file cannot be read
+     * Joins the labels with their texts, or returns no rows if either is missing. Throws {@link InputException} if a
+     * label does not match a paragraph.
      */
     public static RecentArticles read(Path folder, LabelFiles labels) throws IOException {
         Path texts = folder.resolve(FILE);

@@ -13,10 +13,9 @@ import org.parasift.train.corpus.Sure;
 
 /** Labels paragraphs of articles without labels by a first model, where it is sure. */
 final class SelfTraining {
-    /** The first model is sure of a label from this probability on. */
+    /** The probability from which the first model's label is used for training. */
     private static final double SURE = 0.9;
 
-    /** The most articles of a site, so that large sites do not outweigh small ones. */
     private static final int ARTICLES_OF_A_SITE = 14;
 
     private SelfTraining() {}

@@ -13,7 +13,6 @@ public final class Sentences {
 
     private Sentences() {}
 
-    /** The number of words. */
     public static int words(String text) {
         String stripped = text.strip();
         int words = stripped.isEmpty() ? 0 : 1;
@@ -27,19 +26,18 @@ public final class Sentences {
         return c == ' ' || (c >= '\t' && c <= '\r');
     }
 
-    /** Whether it ends as a sentence does. */
+    /** Returns whether a text ends like a sentence. */
     public static boolean ends(String text) {
         return END.matcher(text)
                 .region(Math.max(0, text.length() - END_CHARS), text.length())
                 .find();
     }
 
-    /** Whether it is prose: ends as a sentence does and has at least so many words. */
+    /** Returns whether a text ends like a sentence and has a minimum number of words. */
     public static boolean isProse(String text, int least) {
         return ends(text) && words(text) >= least;
     }
 
-    /** Its sentences. */
     public static List<String> of(String text) {
         return List.of(BETWEEN.split(text));
     }

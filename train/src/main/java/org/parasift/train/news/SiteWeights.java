@@ -5,10 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.parasift.train.corpus.Example;
 
-/**
- * Weights of labelled rows by the size of their site, so that what is peculiar to large sites does not outweigh what all
- * have in common: up to {@value #FULL} rows of a site count fully, more of them together as the root of their number.
- */
+/** Weights rows so that large sites do not dominate: beyond {@value #FULL} rows, a site counts by the square root. */
 final class SiteWeights {
     private static final int FULL = 300;
 

@@ -6,17 +6,17 @@ import java.util.SplittableRandom;
 
 /** A sparse matrix, written row by row, with a truncated singular value decomposition. */
 final class SparseMatrix {
-    /** So many dimensions more than asked for are iterated, since the last ones converge badly. */
+    /** Extra dimensions to iterate, because the last ones converge slowly. */
     static final int SPARE = 10;
 
     private static final int ITERATIONS = 3;
     private static final int SWEEPS = 30;
 
-    /** Eigenvalues below this part of the greatest are taken for 0. */
+    /** Eigenvalues below this fraction of the greatest count as 0. */
     private static final double LEAST = 1e-12;
 
     private final int columns;
-    /** Where each row begins, and the last ends. */
+    /** The start of each row, followed by the end of the last. */
     private final int[] start;
 
     private int rows;
@@ -24,7 +24,7 @@ final class SparseMatrix {
     private final float[] value;
     private int size;
 
-    /** A matrix without rows, with room for as many rows as columns and for {@code capacity} numbers. */
+    /** Creates an empty square matrix with room for {@code capacity} values. */
     SparseMatrix(int columns, int capacity) {
         this.columns = columns;
         this.start = new int[columns + 1];
@@ -43,8 +43,8 @@ final class SparseMatrix {
     }
 
     /**
-     * A vector for each column: its entries in the first right singular vectors, each weighted by the root of its singular
-     * value. They are found by subspace iteration from a random start (Halko, Martinsson and Tropp 2011).
+     * Returns each column's entries in the first right singular vectors, weighted by the square roots of the singular
+     * values. Uses randomized subspace iteration (Halko, Martinsson and Tropp 2011).
      */
     float[][] columnVectors(int dimensions, long seed) {
         int width = dimensions + SPARE;
@@ -69,7 +69,7 @@ final class SparseMatrix {
         return floats;
     }
 
-    /** This times a dense matrix, which has a row for each column. */
+    /** Multiplies this matrix by a dense one. */
     private double[][] times(double[][] of) {
         double[][] product = new double[rows][of[0].length];
         for (int row = 0; row < rows; row++) {
@@ -80,7 +80,7 @@ final class SparseMatrix {
         return product;
     }
 
-    /** The transpose of this times a dense matrix, which has a row for each row. */
+    /** Multiplies the transpose of this matrix by a dense one. */
     private double[][] transposedTimes(double[][] of) {
         double[][] product = new double[columns][of[0].length];
         for (int row = 0; row < rows; row++) {
@@ -91,10 +91,7 @@ final class SparseMatrix {
         return product;
     }
 
-    /**
-     * A matrix times the first eigenvectors of the products of all columns of another with each other, each weighted by a
-     * power of its eigenvalue.
-     */
+    /** Projects a matrix on the first eigenvectors of another's Gram matrix, weighted by a power of their eigenvalues. */
     private static double[][] alongEigenvectors(double[][] matrix, double[][] other, int count, double power) {
         int width = other[0].length;
         double[][] products = new double[width][width];

@@ -6,14 +6,10 @@ import java.util.stream.IntStream;
 import org.parasift.text.Article;
 
 /**
- * An article that paragraphs can be put into, or taken from.
+ * An article that receives or donates paragraphs. The site and title are empty if unknown.
  *
- * @param id names it
- * @param site where it comes from; empty if unknown
- * @param cluster its number among the clusters of near-duplicates
- * @param title its headline; empty if unknown
- * @param paragraphs all of them
- * @param proseWords for each paragraph its number of words if it is prose that belongs to the article, else 0
+ * @param cluster its cluster of near-duplicates
+ * @param proseWords each paragraph's word count if it is the article's own prose, or else 0
  */
 public record SplicingArticle(
         String id, String site, int cluster, String title, List<String> paragraphs, List<Integer> proseWords) {
@@ -22,16 +18,12 @@ public record SplicingArticle(
         proseWords = List.copyOf(proseWords);
     }
 
-    /** An article without labels: all its prose passes for its own. */
+    /** Converts an unlabelled article, treating all its prose as its own. */
     public static SplicingArticle of(RawArticle raw, NewsData data) {
         return of(raw.article(), raw.site(), raw.title(), data, Set.of());
     }
 
-    /**
-     * Any article.
-     *
-     * @param foreign paragraphs that do not belong to it, or may not
-     */
+    /** Converts an article whose {@code foreign} paragraphs may not belong to it. */
     public static SplicingArticle of(Article article, String site, String title, NewsData data, Set<Integer> foreign) {
         List<String> paragraphs =
                 article.paragraphs().stream().map(article::text).toList();
@@ -44,7 +36,7 @@ public record SplicingArticle(
         return new SplicingArticle(article.id(), site, data.clusterOf(article.id()), title, paragraphs, proseWords);
     }
 
-    /** The places of its own prose of at least so many words. */
+    /** Returns the indexes of its own prose paragraphs with at least this many words. */
     public List<Integer> prose(int words) {
         return IntStream.range(0, paragraphs.size())
                 .filter(p -> proseWords.get(p) >= words)

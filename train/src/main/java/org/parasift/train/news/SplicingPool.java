@@ -13,19 +13,15 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
 /**
- * The texts that {@link SyntheticArticles} are made of.
- *
- * @param hosts articles to put something into
- * @param alike articles on the same subject, whose prose is the hardest to tell from a host's
- * @param others articles on other subjects
- * @param titles headlines
+ * The source texts of {@link SyntheticArticles}: hosts, headlines, and donors on the same topic ({@code alike}, the
+ * hardest to distinguish) or on other topics.
  */
 public record SplicingPool(
         List<SplicingArticle> hosts, List<SplicingArticle> alike, List<SplicingArticle> others, List<String> titles) {
-    /** Of ten clusters of articles without labels, so many are for {@link UnsupervisedKnowledge}; the others are spliced. */
+    /** This many of ten unlabelled clusters train {@link UnsupervisedKnowledge}; the rest are spliced. */
     private static final int TEACHING = 7;
 
-    /** Prose of a host is on-topic from so many words on. */
+    /** A host's prose is on-topic from this many words. */
     static final int PROSE_WORDS = 12;
 
     private static final int LEAST_PARAGRAPHS = 6;
@@ -39,7 +35,7 @@ public record SplicingPool(
         titles = List.copyOf(titles);
     }
 
-    /** The pool that a model is trained with: {@link #spliced} articles, and labelled ones as further hosts. */
+    /** Creates the training pool: the {@link #spliced} articles, with labelled ones as further hosts. */
     static SplicingPool of(NewsData data) {
         List<RawArticle> pool = spliced(data);
         // If no subject is known, any article may be put into any other.
@@ -86,10 +82,7 @@ public record SplicingPool(
                 .toList();
     }
 
-    /**
-     * Labelled articles none of whose prose is spam or doubtful. They may have other stories put into them; but their words
-     * have taught the text scores that trees see, so they are put into none.
-     */
+    /** Returns labelled articles without spam or doubtful prose. They only host, because the text scores have seen them. */
     private static Stream<RawArticle> withoutForeignProse(NewsData data) {
         Map<String, RawArticle> pure = new LinkedHashMap<>();
         Set<String> mixed = new HashSet<>();

@@ -18,27 +18,23 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 
 /**
- * Trains the linear score that tells articles on other subjects from those on geopolitics by all their words: on articles whose
- * subject is known, on pages on whatever subject, and on clickbait. All articles are political; pages and clickbait have the
- * words of sport, food and gossip. The subject of a page is not known: it counts as another one than geopolitics if a first
- * score, trained on the articles alone, says so.
+ * Trains the linear score for off-topic articles on labelled articles, pages and clickbait. The articles are all
+ * political, so pages and clickbait supply the words of sport, food and gossip. A page counts as off-topic if a score
+ * trained on the articles alone says so.
  */
 final class SubjectScoreTraining {
     private static final String GEOPOLITICS = "geopolitics";
     private static final List<String> LABELS = List.of(GEOPOLITICS, NewsSettings.SUBJECT_SCORE);
 
-    /** So many headlines together are a row, as long as an article. */
+    /** The number of headlines that form one row. */
     private static final int HEADLINES_A_PAGE = 25;
 
     private static final int CLICKBAIT_SHARE = 3;
 
-    /** The weight of a page: there are few, and nothing else has the words of sport, food and hobbies. */
+    /** Pages are few, and only they have the words of sport, food and hobbies. */
     private static final float PAGE_WEIGHT = 4;
 
-    /**
-     * Articles of {@link ArticleSubject#MIXED} subject are a row of either label, with this weight, so that their score is near 0.
-     * As geopolitics alone they would add the words of home affairs, of which they mostly speak, to that label.
-     */
+    /** {@link ArticleSubject#MIXED} articles train as both labels, so that domestic words do not indicate geopolitics. */
     private static final float SIDE_WEIGHT = 0.05f;
 
     private final FeatureExtractor words;
@@ -46,11 +42,7 @@ final class SubjectScoreTraining {
     private final List<Float> weights = new ArrayList<>();
     private final List<Example> otherPages = new ArrayList<>();
 
-    /**
-     * Collects the training rows.
-     *
-     * @param raw articles; those of unclear subjects teach nothing
-     */
+    /** Collects the training rows, skipping articles whose topic is unclear. */
     SubjectScoreTraining(NewsData data, List<RawArticle> raw, FeatureRecipe recipe, long seed) {
         this.words = recipe.ofWholeArticles().compile();
         for (RawArticle article : raw) {
@@ -98,12 +90,11 @@ final class SubjectScoreTraining {
         return article.text().replace('\n', ' ');
     }
 
-    /** The rows that {@link #fitter} knows: whole articles. */
     List<Example> rows() {
         return rows;
     }
 
-    /** A row of spam for each page that counts as on another subject. */
+    /** Returns a spam row for each off-topic page. */
     List<Example> otherPages() {
         return otherPages;
     }

@@ -9,21 +9,16 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TooFewRowsException;
 
 /**
- * Makes articles with labelled spam in them of kinds that are rare in real labelled articles: prose of other stories
- * in the middle, headlines of other stories between paragraphs and behind them, sentences and titles a second time. The
- * same pool and seed give the same articles.
+ * Generates articles with kinds of spam that are rare in labelled data: text from unrelated articles, teasers, and
+ * repeated sentences and titles. Deterministic.
  */
 final class SyntheticArticles {
-    /** Prose of another story. */
     static final String BLURB = "blurb";
-
-    /** Headline of another story. */
     static final String TEASER = "teaser";
 
-    /** What the article has said before. */
+    /** A repeat of earlier text. */
     static final String REPEAT = "repeat";
 
-    /** The article's own title. */
     static final String TITLE = "title";
 
     private static final String PREFIX = "splice-";
@@ -54,10 +49,8 @@ final class SyntheticArticles {
     }
 
     /**
-     * Makes a number of articles; the id of article {@code i} is {@code splice-i}.
-     *
-     * @return a row for each paragraph, with its kind
-     * @throws TooFewRowsException if there is nothing to splice into, no prose or no headline
+     * Returns the rows of articles named {@code splice-i}. Throws {@link TooFewRowsException} if the pool has no host,
+     * prose or headline.
      */
     static List<Example> make(SplicingPool pool, int articles, long seed) {
         if (pool.hosts().isEmpty() || pool.alike().isEmpty() || pool.titles().isEmpty()) {
@@ -74,7 +67,6 @@ final class SyntheticArticles {
         return rows;
     }
 
-    /** The number of an article that was made. */
     static int number(Article article) {
         return Integer.parseInt(article.id().substring(PREFIX.length()));
     }
@@ -111,7 +103,7 @@ final class SyntheticArticles {
         return SyntheticParagraph.rows(id, parts, host.site());
     }
 
-    /** Puts a sentence in again behind what it copies, at times without a few of its words: pull-quotes and reworded leads. */
+    /** Repeats a sentence, sometimes without a few words, as pull-quotes and reworded leads do. */
     private void repeatSentence(List<SyntheticParagraph> parts, SplicingArticle host) {
         List<String> prose = host.prose(20).stream()
                 .filter(p -> p < LONGEST_HOST)
@@ -144,7 +136,7 @@ final class SyntheticArticles {
         }
     }
 
-    /** Puts in one to four paragraphs of another story, at times with its headline. */
+    /** Inserts one to four paragraphs of another story, sometimes with its headline. */
     private void insertProse(List<SyntheticParagraph> parts, SplicingArticle host) {
         boolean hard = random.nextDouble() < 0.35;
         SplicingArticle donor = pick(hard || pool.others().isEmpty() ? pool.alike() : pool.others());
@@ -170,7 +162,7 @@ final class SyntheticArticles {
         parts.addAll(1 + random.nextInt(parts.size()), block);
     }
 
-    /** Puts in a list of headlines, mostly at the end. */
+    /** Inserts a list of headlines, usually at the end. */
     private void insertHeadlines(List<SyntheticParagraph> parts) {
         int count = new int[] {2, 3, 4, 5, 6, 8, 10, 14}[random.nextInt(8)];
         String frame = FRAMES[random.nextInt(FRAMES.length)];
@@ -185,7 +177,7 @@ final class SyntheticArticles {
         parts.addAll(at, block);
     }
 
-    /** Puts the title where it belongs, unless it stands there, and then again below it or further down. */
+    /** Adds the title if it is missing, then repeats it. */
     private void repeatTitle(List<SyntheticParagraph> parts, SplicingArticle host) {
         String title = host.title();
         int repeats = new int[] {0, 0, 1, 1, 2}[random.nextInt(5)];
@@ -201,7 +193,7 @@ final class SyntheticArticles {
         }
     }
 
-    /** A title as it stands in a page's head or above a player: mostly as it is, at times with the site's name. */
+    /** Returns a title as in a page's head or above a player, sometimes with the site's name. */
     private String pageTitle(SplicingArticle host) {
         return switch (random.nextInt(8)) {
             case 0 -> host.title().toUpperCase(Locale.ROOT);

@@ -8,9 +8,8 @@ import java.util.function.Supplier;
 import org.parasift.train.corpus.Example;
 
 /**
- * Makes articles in layouts that labelled ones have few of: lists of names that no model has read, digests under names of
- * countries, timelines, questions and answers, live blogs, exports of press databases, and lines of a site in mid-story. The
- * same pool and seed give the same articles.
+ * Generates articles in rare layouts: lists of unseen names, digests by country, timelines, interviews, live blogs,
+ * press database exports, and boilerplate in mid-story. Deterministic.
  */
 final class SyntheticLayouts {
     private static final String PREFIX = "layout-";
@@ -44,12 +43,7 @@ final class SyntheticLayouts {
         this.random = new SplittableRandom(seed);
     }
 
-    /**
-     * Makes a number of articles, each in one of the layouts; the id of article {@code i} is {@code layout-i}.
-     *
-     * @param siteLines lines of other sites that are spam wherever they stand
-     * @return a row for each paragraph; its kind is that of {@link SyntheticArticles} or {@code layout}
-     */
+    /** Returns the rows of articles named {@code layout-i}; {@code siteLines} are lines that are spam in any article. */
     static List<Example> make(SplicingPool pool, List<String> siteLines, int articles, long seed) {
         List<Example> rows = new ArrayList<>();
         if (pool.hosts().isEmpty() || pool.titles().isEmpty() || siteLines.isEmpty()) {
@@ -127,7 +121,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** A story in pieces, each under a line of its own. */
+    /** Divides a story into sections with headings. */
     private void inPieces(List<SyntheticParagraph> parts, SplicingArticle host, Supplier<String> heading) {
         if (!host.title().isEmpty()) {
             own(parts, host.title());
@@ -179,7 +173,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** An article as press databases export it, between lines of data. */
+    /** Surrounds an article with the fields of a press database export. */
     private void export(List<SyntheticParagraph> parts, SplicingArticle host) {
         int words = 150 + random.nextInt(900);
         String title = host.title().isEmpty() ? pick(COUNTRIES) + " agrees to new talks" : host.title();
@@ -218,7 +212,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** Puts lines of a site between the paragraphs: prompts, boxes, headlines of other stories. */
+    /** Inserts prompts, boxes and teasers between the paragraphs. */
     private void insertSiteLines(List<SyntheticParagraph> parts) {
         int lines = random.nextInt(4);
         for (int i = 0; i < lines; i++) {
@@ -243,7 +237,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** Puts lines of a site behind the story. */
+    /** Appends boilerplate to the story. */
     private void end(List<SyntheticParagraph> parts) {
         int lines = 1 + random.nextInt(6);
         for (int i = 0; i < lines; i++) {
@@ -254,7 +248,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** Puts a list of other stories behind this one: their titles, each with its first sentence, at times a time or a length. */
+    /** Appends teasers, each with a title, a first sentence and sometimes a time or length. */
     private void otherStories(List<SyntheticParagraph> parts) {
         if (random.nextBoolean()) {
             parts.add(SyntheticParagraph.spam(pick(STORY_LISTS), SyntheticArticles.TEASER));
@@ -291,7 +285,7 @@ final class SyntheticLayouts {
         }
     }
 
-    /** A name made of syllables: words that stand in no text. */
+    /** Generates a name that appears in no text. */
     private String name(int words) {
         StringBuilder name = new StringBuilder();
         for (int w = 0; w < words; w++) {

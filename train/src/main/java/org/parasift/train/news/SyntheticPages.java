@@ -9,24 +9,16 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
-/**
- * Makes whole pages: labelled articles under the menu of another site and above its footer. There are few whole pages with labels,
- * and most of their lines are menus. The same data and seed give the same pages.
- */
+/** Generates whole pages, of which few are labelled: an article between another site's menu and footer. */
 final class SyntheticPages {
     private static final String PREFIX = "page-";
 
-    /** Fewer lines before or behind the story are no menu and no footer. */
+    /** The minimum number of lines in a menu or footer. */
     private static final int LEAST_LINES = 5;
 
     private SyntheticPages() {}
 
-    /**
-     * Makes a number of pages; the id of page {@code i} is {@code page-i}.
-     *
-     * @param data its labelled articles and pages are used, its other articles give the titles
-     * @return a row for each paragraph, with the label it has where it comes from
-     */
+    /** Returns the rows of pages named {@code page-i}, with their original labels. Unlabelled articles supply the titles. */
     static List<Example> make(NewsData data, int pages, long seed) {
         List<List<Example>> stories =
                 List.copyOf(Example.byArticle(data.labelled()).values());

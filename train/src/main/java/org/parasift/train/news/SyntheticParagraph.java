@@ -7,19 +7,14 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 
-/**
- * A paragraph of an article that is being made up.
- *
- * @param kind what it is, such as the headline of another story
- * @param sure whether its label is certain; if not, it is there for its neighbours and does not count
- */
+/** A paragraph of a synthetic article. One that is not {@code sure} only provides context for its neighbours. */
 record SyntheticParagraph(String text, boolean spam, String kind, boolean sure) {
     /** A paragraph that does not belong to the article. */
     static SyntheticParagraph spam(String text, String kind) {
         return new SyntheticParagraph(text, true, kind, true);
     }
 
-    /** The first paragraphs of an article; what may not be its own prose is not sure. */
+    /** Returns the first paragraphs of an article; those that may not be its own prose are not sure. */
     static List<SyntheticParagraph> beginning(SplicingArticle article, int size) {
         List<SyntheticParagraph> paragraphs = new ArrayList<>();
         for (int p = 0; p < size; p++) {
@@ -29,7 +24,7 @@ record SyntheticParagraph(String text, boolean spam, String kind, boolean sure) 
         return paragraphs;
     }
 
-    /** The rows of the article that these paragraphs are. */
+    /** Converts the paragraphs to the rows of one article. */
     static List<Example> rows(String id, List<SyntheticParagraph> paragraphs, String site) {
         Article article =
                 Article.of(id, paragraphs.stream().map(SyntheticParagraph::text).toList());

@@ -21,8 +21,6 @@ final class TextPool {
     private final List<String> comments;
     private final Map<WrittenTexts, List<String>> written = new EnumMap<>(WrittenTexts.class);
     private final SplittableRandom random;
-
-    /** The text of the article being built. */
     private String story = "";
 
     TextPool(NewsData data, SplittableRandom random) {

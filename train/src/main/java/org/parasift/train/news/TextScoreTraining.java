@@ -19,19 +19,15 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 
 /**
- * Trains the text scores, linear models of words whose scores are columns of the trees: for site spam, by labels; for headlines,
- * by titles against sentences; and, if the settings ask for it, for subjects other than geopolitics
- * ({@link SubjectScoreTraining}). Each is trained once without each fold of sites, for the rows of that fold, and once on
- * everything, for the model. Spliced articles are in the fold of their host, wherever the other paragraphs come from.
+ * Trains the linear word scores that the trees use as columns: for boilerplate, for headlines, and optionally for the
+ * topic ({@link SubjectScoreTraining}). Each is trained out-of-fold by site for the training rows, and on all data for
+ * the model. A spliced article belongs to its host's fold.
  */
 final class TextScoreTraining {
     static final int FOLDS = 5;
 
     private static final float SPAM_WEIGHT = 2;
-    /**
-     * Of every so many headlines the first trains the score, the second is put into synthetic articles, the third into those of
-     * {@link ContextTraining}.
-     */
+    /** Headlines go in turn to this score, to the synthetic articles and to those of {@link ContextTraining}. */
     static final int HEADLINE_SHARE = 3;
 
     private static final String SENTENCE = "a-sentence";
@@ -51,9 +47,8 @@ final class TextScoreTraining {
     /**
      * Extracts the training rows.
      *
-     * @param raw articles whose titles, sentences and subjects are learned from; what is put into other articles should not
-     *     be among them
-     * @param sure paragraphs of them of which a first model is sure
+     * @param raw articles that supply titles, sentences and topics; they should not include donors
+     * @param sure their paragraphs that a first model predicts confidently
      * @param auxiliary fitted scores to append; first-stage trees do not read them, so they need no folds
      */
     TextScoreTraining(
@@ -137,12 +132,11 @@ final class TextScoreTraining {
         return otherPages;
     }
 
-    /** The fold of a site. */
     static int fold(String site) {
         return Math.floorMod(Long.hashCode(Tokenizer.hash(site)), FOLDS);
     }
 
-    /** Titles and headlines, and as many sentences of about their length, each a text of its own. */
+    /** Returns headlines and an equal number of sentences of similar length, each as a separate text. */
     private static List<Example> lines(List<RawArticle> raw, List<String> headlines) {
         List<Example> lines = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(17);

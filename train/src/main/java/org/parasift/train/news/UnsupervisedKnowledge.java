@@ -9,22 +9,15 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.fit.TooFewRowsException;
 
 /**
- * What is learned from articles without labels: word vectors, and recurring lines if the settings ask for them. It fits the
- * articles that it was learned from better than new ones. Trees that are trained on these articles would overfit, so there
- * are two versions.
- *
- * @param growing learned without labelled articles and without what is spliced: trees are trained with it
- * @param serving learned from all articles: the model gets it
+ * Word vectors and optionally recurring lines, learned from unlabelled articles. They fit those articles better than
+ * new ones, so trees train with {@code growing}, which excludes labelled and spliced articles. The model stores {@code
+ * serving}, which uses all.
  */
 public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
-    /** The fewest stories that a remembered line stands in. */
+    /** The minimum number of stories that contain a stored line. */
     private static final int LEAST_STORIES = 2;
 
-    /**
-     * Learns both.
-     *
-     * @throws TooFewRowsException if there are too few articles without labels
-     */
+    /** Learns both versions; throws {@link TooFewRowsException} if there are too few unlabelled articles. */
     public static UnsupervisedKnowledge learn(NewsData data, NewsSettings settings, long seed) {
         // Articles that the model will classify may be among all of them, and must not count for themselves.
         List<Knowledge> both = Stream.of(true, false)

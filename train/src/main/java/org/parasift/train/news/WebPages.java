@@ -62,12 +62,9 @@ final class WebPages {
     private WebPages() {}
 
     /**
-     * Renders a page twice: whole, and as the paragraphs and headings that a simple extractor returns.
-     *
-     * @param page a record with {@code id}, {@code html} and {@code body}, and optionally {@code title},
-     *     {@code extras} and {@code optional}
-     * @param site the page's registered domain
-     * @return the rows of both articles, or none if the ground truth does not match the page
+     * Returns the rows of a page rendered whole and as a simple extract, or none if its ground truth does not match.
+     * The record has {@code id}, {@code html} and {@code body}, and optionally {@code title}, {@code extras} and {@code
+     * optional}.
      */
     static List<Example> rows(JsonNode page, String site) {
         String id = page.path("id").asText();

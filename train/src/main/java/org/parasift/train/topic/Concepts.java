@@ -13,7 +13,6 @@ import org.parasift.features.VectorTable;
  * vectors cannot. Subwords without a close English word count little, so it also depends less on the language.
  */
 final class Concepts {
-    /** For tables without concepts. */
     static final Concepts NONE = new Concepts(0, 0, new char[0], new float[0]);
 
     private static final String RESOURCE = "META-INF/parasift/vectors/" + VectorTable.BUILT_IN + "-concepts.bin";

@@ -42,7 +42,6 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
     /** The number of folds, and so the minimum number of distinct articles of each class. */
     private static final int FOLDS = 5;
 
-    /** With fewer articles of a class, a warning says that the data is too small. */
     private static final int ENOUGH_ARTICLES = 20;
 
     /** An article that is more probably on-topic than not is neither dropped nor marked for review. */
@@ -77,13 +76,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
     /** A held-out article; it has no probability if its language is not checked. */
     private record Scored(int fold, boolean onTopic, OptionalDouble probability) {}
 
-    /**
-     * Trains the model.
-     *
-     * @param examples the labelled articles
-     * @return the model and its scores
-     * @throws TooFewRowsException if a class has fewer than {@value #FOLDS} distinct articles
-     */
+    /** Trains the model; throws {@link TooFewRowsException} if a class has fewer than {@value #FOLDS} distinct articles. */
     public Result run(List<TopicExample> examples) {
         ParagraphClassifier boilerplate = ParagraphClassifier.of(base);
         List<TopicArticle> stories = IntStream.range(0, examples.size())

@@ -22,11 +22,7 @@ final class SubwordTraining {
     private final float denseScale;
     private final double cost;
     private final int dimensions;
-
-    /** The factor of each subword's concepts. */
     private final float[] conceptScales;
-
-    /** The length of each subword's feature vector. */
     private final float[] lengths;
 
     private final ArticleSubwords subwords = new ArticleSubwords();

@@ -1,16 +1,10 @@
 package org.parasift.train.topic;
 
 /**
- * An article with a topic label.
+ * An article with a topic label and a training weight. Its section and title may be empty.
  *
- * @param id the article's id
- * @param site the site's domain
- * @param section the site's section, such as {@code sport}, or an empty string
- * @param title the title, or an empty string
  * @param text the text, one paragraph per line
- * @param label the topic
- * @param weight the weight in training
- * @param language the ISO 639-1 code of its language, or an empty string for the main language of the data
+ * @param language an ISO 639-1 code, or an empty string for the main language of the data
  */
 public record TopicArticle(
         String id,

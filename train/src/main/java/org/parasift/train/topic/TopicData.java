@@ -27,12 +27,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.io.Decompression;
 
-/**
- * Articles with topic labels.
- *
- * @param articles in file order
- * @param hashes the SHA-256 of each file that was read, by name
- */
+/** Articles with topic labels, in file order, and the SHA-256 of each file that was read. */
 public record TopicData(List<TopicArticle> articles, SortedMap<String, String> hashes) {
     /** The training articles from outlets worldwide, relative to the data folder. */
     public static final String POOL = "topics/news-pool.jsonl.xz";
@@ -76,13 +71,9 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
 
     /**
      * Reads the labelled articles of {@link #POOL} whose licence permits training, and those of {@link
-     * #MULTILINGUAL_POOL} and {@code articles-raw.jsonl.gz}. The articles of {@code articles-dev.csv} are held out for checking the threshold.
+     * #MULTILINGUAL_POOL} and {@code articles-raw.jsonl.gz}. Those of {@code articles-dev.csv} are held out.
      *
-     * @param data the data folder
-     * @param labels the folder with {@link #LABELS} and {@code subjects.csv}
-     * @return the training data
      * @throws InputException if a file is malformed, or a label names no trainable article
-     * @throws IOException if a file cannot be read
      */
     public static TopicData training(Path data, Path labels) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
@@ -127,26 +118,12 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return new TopicData(articles, hashes);
     }
 
-    /**
-     * Reads {@link #DEVELOPMENT}.
-     *
-     * @param data the data folder
-     * @return the development set
-     * @throws InputException if the file is malformed
-     * @throws IOException if the file cannot be read
-     */
+    /** Reads {@link #DEVELOPMENT} from a data folder; throws {@link InputException} if it is malformed. */
     public static TopicData development(Path data) throws IOException {
         return labelled(data.resolve(DEVELOPMENT));
     }
 
-    /**
-     * Reads {@link #MULTILINGUAL_DEVELOPMENT}.
-     *
-     * @param data the data folder
-     * @return the development set in other languages
-     * @throws InputException if the file is malformed
-     * @throws IOException if the file cannot be read
-     */
+    /** Reads {@link #MULTILINGUAL_DEVELOPMENT} from a data folder; throws {@link InputException} if it is malformed. */
     public static TopicData multilingualDevelopment(Path data) throws IOException {
         return labelled(data.resolve(MULTILINGUAL_DEVELOPMENT));
     }
@@ -158,13 +135,7 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return new TopicData(articles, hashes);
     }
 
-    /**
-     * Reads the label files alone.
-     *
-     * @param folder the folder with {@link #LABELS} and {@code subjects.csv}
-     * @return the label of each article id
-     * @throws IOException if a file cannot be read
-     */
+    /** Reads the label of each article id from a folder with {@link #LABELS} and {@code subjects.csv}. */
     public static Map<String, TopicLabel> labels(Path folder) throws IOException {
         Map<String, TopicLabel> labels = new TreeMap<>();
         for (String file : List.of(SUBJECTS, LABELS)) {
@@ -180,7 +151,6 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return table.subjects();
     }
 
-    /** Adds an article if it has a label. */
     private static void add(List<TopicArticle> articles, JsonNode json, String topic, double weight) {
         TopicLabel label = SPELLINGS.get(topic);
         if (label == null) {

@@ -15,14 +15,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.io.FieldNames;
 
-/**
- * A whole article that a user labelled.
- *
- * @param article the article, including its boilerplate
- * @param title its title, or an empty string
- * @param page its markup, if it is a web page
- * @param onTopic whether it is about the user's topic
- */
+/** A whole article that a user labelled, with its boilerplate, its title (or an empty string) and any markup. */
 public record TopicExample(Article article, String title, Optional<WebPage> page, boolean onTopic) {
     /** Labels that mark on-topic articles without naming the topic, as {@link FieldNames#plain} returns them. */
     private static final Set<String> POSITIVE =
@@ -43,13 +36,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
             "others",
             "spam");
 
-    /**
-     * Converts a record that was read as for cleaning.
-     *
-     * @param document the record
-     * @param onTopic whether it is about the topic
-     * @return the example
-     */
+    /** Converts a record that was read as for cleaning. */
     public static TopicExample of(Document.Text document, boolean onTopic) {
         Optional<WebPage> page = document.origin().page();
         String title = document.title().isEmpty()
@@ -59,12 +46,8 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
     }
 
     /**
-     * Converts labelled data. If its rows are paragraphs, one with the label makes the article on-topic, and an article that has
-     * none is skipped unless all its paragraphs are labelled.
-     *
-     * @param corpus the labelled data
-     * @param label the label of on-topic articles; all other labels are off-topic
-     * @return the examples
+     * Converts labelled data in which {@code label} is on-topic. If its rows are paragraphs, one with the label makes
+     * the article on-topic, and an article that has none is skipped unless all its paragraphs are labelled.
      */
     public static List<TopicExample> of(Corpus corpus, String label) {
         List<TopicExample> examples = new ArrayList<>();
@@ -80,12 +63,8 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
     }
 
     /**
-     * Finds the label of on-topic articles: the topic's name, a label such as {@code yes}, or the only one that is not like {@code
-     * other}.
-     *
-     * @param labels the labels of the data
-     * @param name the name of the topic
-     * @return the label, or empty if it is ambiguous
+     * Finds the label of on-topic articles: the topic's name, a label such as {@code yes}, or the only one that is not
+     * like {@code other}. Returns empty if that is ambiguous.
      */
     public static Optional<String> onTopicLabel(List<String> labels, String name) {
         Stream<Predicate<String>> rules =
@@ -98,12 +77,7 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
                 .findFirst();
     }
 
-    /**
-     * Checks whether a label can serve as the name of a topic.
-     *
-     * @param label the label of on-topic articles
-     * @return false for labels such as {@code yes}
-     */
+    /** Returns whether a label can serve as the name of a topic, unlike {@code yes}. */
     public static boolean namesTopic(String label) {
         return !POSITIVE.contains(FieldNames.plain(label));
     }

@@ -2,13 +2,11 @@ package org.parasift.train.topic;
 
 import java.util.Locale;
 
-/** The labelled topic of an article. */
 public enum TopicLabel {
     /** On-topic. For the built-in model: relations between states, armed conflict, or a struggle for national power. */
     GEOPOLITICS,
     /** A domestic story with a foreign side, a disaster reported as world news, or a doubtful case. */
     BORDERLINE,
-    /** Any other topic. */
     OTHER;
 
     /** {@return the spelling used in data files} */

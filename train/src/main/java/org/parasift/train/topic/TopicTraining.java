@@ -49,14 +49,7 @@ public final class TopicTraining {
 
     private TopicTraining() {}
 
-    /**
-     * Trains the model for geopolitics.
-     *
-     * @param articles the training articles, mainly in English
-     * @param seed the random seed
-     * @return the model, with the default thresholds
-     * @throws TooFewRowsException if there are no articles on geopolitics, or none on other topics
-     */
+    /** Trains the model for geopolitics; throws {@link TooFewRowsException} unless both classes are present. */
     public static TopicModel fit(List<TopicArticle> articles, long seed) {
         requireBothClasses(articles);
         List<TopicArticle> english = weighted(inLanguage(articles, ""), GEOPOLITICS_WEIGHT);
@@ -72,15 +65,11 @@ public final class TopicTraining {
     }
 
     /**
-     * Trains a model for any topic. It checks the main language of the articles and, with the built-in table, all languages
-     * that the model for geopolitics checks. The result does not depend on the table at prediction time.
+     * Trains a model for any topic, with default thresholds that should be replaced by cross-validated ones. {@link
+     * TopicLabel#GEOPOLITICS} marks on-topic articles. The model checks their main language and, with the built-in
+     * table, all languages of the geopolitics model. It does not need the table at prediction time.
      *
-     * @param name the name of the topic
-     * @param articles the training articles; {@link TopicLabel#GEOPOLITICS} marks those that are on-topic
-     * @param table the pretrained vectors
-     * @param seed the random seed
-     * @return the model, with default thresholds that should be replaced by cross-validated ones
-     * @throws TooFewRowsException if there are no on-topic articles, or no others
+     * @throws TooFewRowsException unless both classes are present
      */
     public static TopicModel fit(String name, List<TopicArticle> articles, VectorTable table, long seed) {
         requireBothClasses(articles);
@@ -96,12 +85,7 @@ public final class TopicTraining {
                 .named(name);
     }
 
-    /**
-     * Describes the training data for a model's manifest.
-     *
-     * @param data the training data
-     * @return label counts and file hashes, under keys that start with {@code topic.}
-     */
+    /** Returns manifest entries with label counts and file hashes, under keys that start with {@code topic.}. */
     public static SortedMap<String, String> manifest(TopicData data) {
         SortedMap<String, String> manifest = new TreeMap<>();
         for (TopicLabel label : TopicLabel.values()) {
@@ -111,12 +95,7 @@ public final class TopicTraining {
         return manifest;
     }
 
-    /**
-     * Truncates a text to simulate a short article.
-     *
-     * @param text any text
-     * @return its first 50 words, or all of it if it is shorter
-     */
+    /** Truncates a text to its first 50 words, to simulate a short article. */
     public static String lead(String text) {
         return TopicRegression.lead(text);
     }
