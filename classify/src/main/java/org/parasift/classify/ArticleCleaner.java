@@ -122,20 +122,12 @@ public final class ArticleCleaner {
         return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast, exempt);
     }
 
-    /**
-     * Disables the topic filter, so that only boilerplate is removed.
-     *
-     * @return a cleaner for articles on any topic
-     */
+    /** {@return a cleaner without the topic filter, which removes only boilerplate} */
     public ArticleCleaner anyTopic() {
         return with(ParagraphClassifier::anyTopic);
     }
 
-    /**
-     * Disables the topic filter. This is the earlier name of {@link #anyTopic()}.
-     *
-     * @return a cleaner for articles on any topic
-     */
+    /** {@return a cleaner without the topic filter; this is the earlier name of {@link #anyTopic()}} */
     public ArticleCleaner anySubject() {
         return with(own -> own.with(own.model().anySubject()));
     }

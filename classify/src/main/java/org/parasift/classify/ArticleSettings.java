@@ -2,13 +2,7 @@ package org.parasift.classify;
 
 import org.parasift.features.LineMemory;
 
-/**
- * Holds what a caller knows or requests about the article to classify.
- *
- * @param site the {@linkplain LineMemory#siteKey key} of its site
- * @param title its title, or an empty string
- * @param anyTopic whether the topic filter is bypassed
- */
+/** Holds an article's {@linkplain LineMemory#siteKey site key}, its title or "", and whether the topic filter is off. */
 record ArticleSettings(long site, String title, boolean anyTopic) {
     static final ArticleSettings DEFAULT = new ArticleSettings(LineMemory.siteKey(""), "", false);
 

@@ -53,11 +53,7 @@ public final class CleanedArticle {
         return ParagraphCuts.without(original, cuts);
     }
 
-    /**
-     * Returns the removed spans with their reasons, which are computed on the first call.
-     *
-     * @return non-overlapping spans in text order
-     */
+    /** {@return the removed spans in text order, without overlaps; their reasons are computed on the first call} */
     public synchronized List<RemovedSpan> removed() {
         if (removed == null) {
             removed = explain();

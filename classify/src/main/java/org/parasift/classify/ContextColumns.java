@@ -5,30 +5,29 @@ import java.util.stream.Stream;
 import org.parasift.features.Page;
 
 /**
- * Columns that describe the surroundings of a paragraph by the first scores of all paragraphs of its text, for trees that judge
- * it a second time (stacking). Owned by one thread; open a text first.
+ * Second-stage features that describe a paragraph's surroundings by the first-stage scores. Owned by one thread.
  *
- * <p>Among them is the share of spam in the text. First scores assume the usual share, but of a whole page four lines in five are
- * spam, of a clean article one in eight. The share of a text is estimated by expectation maximisation, after Saerens, Latinne
- * and Decaestecker (2002), with {@value #PRIOR_LINES} further lines of the usual share as a prior.
+ * <p>One is the fraction of spam in the text, which is about 80% in a whole page but 12% in a clean article. It is
+ * estimated by expectation maximization (Saerens, Latinne and Decaestecker 2002), with a prior of {@value #PRIOR_LINES}
+ * lines.
  */
 final class ContextColumns {
-    /** The share of spam that first scores expect. */
+    /** The fraction of spam that the first stage expects. */
     private static final double USUAL_SHARE = 0.12;
 
     private static final int PRIOR_LINES = 20;
     private static final int MOST_STEPS = 30;
     private static final double STEADY = 1e-4;
 
-    /** Prose that is surely part of the story has more chars and is less likely spam. */
+    /** Prose is certainly story text if it is longer than this and unlikely to be spam. */
     private static final int PROSE_CHARS = 120;
 
     private static final double PROSE_SPAM = 0.3;
 
-    /** In place of the log-odds of a line before the first or after the last. */
+    /** The log-odds of a missing neighbour. */
     private static final float OUTSIDE = 6;
 
-    /** Further away counts no more. */
+    /** The maximum distance that is distinguished. */
     private static final int FAR = 30;
 
     private static final int NEAR = 20;
@@ -52,7 +51,7 @@ final class ContextColumns {
     private float[] chars = {};
     private double[] first = {};
     private double[] odds = {};
-    /** For each paragraph and the end the sum over all before it. */
+    /** Prefix sums over the paragraphs. */
     private double[] spamBefore = {};
 
     private int[] proseBefore = {};
@@ -66,7 +65,7 @@ final class ContextColumns {
     private int firstProse;
     private int lastProse;
 
-    /** The numbers of the columns that say what a paragraph's own first scores are, if these columns begin at {@code from}. */
+    /** Returns the indexes of the columns with a paragraph's own first-stage scores, given the first context column. */
     static int[] ofOwnScore(int from) {
         return new int[] {from, from + 1, from + 2, from + 3};
     }
@@ -76,12 +75,8 @@ final class ContextColumns {
     }
 
     /**
-     * Opens a text.
-     *
-     * @param page the text, which an extractor has read
-     * @param firstScores paragraph by paragraph the first scores, the log-odds of site spam and of foreign prose in front;
-     *     read until the next call
-     * @param outputsEach how many scores each paragraph has, at least two
+     * Opens a text that an extractor has read. Each paragraph has {@code outputsEach} first-stage scores, starting with
+     * those for boilerplate and unrelated text. The array is read until the next call.
      */
     void open(Page page, double[] firstScores, int outputsEach) {
         scores = firstScores;
@@ -133,7 +128,7 @@ final class ContextColumns {
         return own;
     }
 
-    /** The probability of spam after its odds were multiplied by {@code ratio}. */
+    /** Returns the spam probability after multiplying its odds by {@code ratio}. */
     private double adjusted(int paragraph, double ratio) {
         return first[paragraph] * ratio / (first[paragraph] * ratio + 1 - first[paragraph]);
     }
@@ -215,14 +210,14 @@ final class ContextColumns {
         into[at] = p + 1 == size ? 0 : sameShape[p + 1];
     }
 
-    /** The mean probability of spam in a range, as far as it lies in the text. */
+    /** Returns the mean spam probability in a range, clipped to the text. */
     private float spam(int from, int to) {
         int start = Math.max(0, from);
         int end = Math.min(size, to);
         return (float) ((spamBefore[end] - spamBefore[start]) / Math.max(1, end - start));
     }
 
-    /** The number of paragraphs in a range that are surely prose of the story. */
+    /** Counts the paragraphs in a range that are certainly story prose. */
     private int prose(int from, int to) {
         return proseBefore[Math.max(0, Math.min(size, to))] - proseBefore[Math.min(size, Math.max(0, from))];
     }

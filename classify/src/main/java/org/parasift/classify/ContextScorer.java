@@ -40,23 +40,15 @@ final class ContextScorer {
     private double[] first = {};
     private double[] gains = {};
     private int paragraphs;
-    /** Whether {@link #context} is that of the open text. */
     private boolean described;
 
     /** Whether the open text has a layout, unlike a standalone text. */
     private boolean isArticle;
 
-    /** Whether {@link #secondScores} are those of the open text. */
     private boolean rescored;
 
     private double[] secondScores = {};
 
-    /**
-     * Creates a scorer.
-     *
-     * @param columns the first-stage columns
-     * @param outputs the number of first-stage scores
-     */
     ContextScorer(List<String> columns, int outputs) {
         this.columns = columns.size();
         this.outputs = outputs;
@@ -136,7 +128,6 @@ final class ContextScorer {
         }
     }
 
-    /** Replaces the first-stage scores with those of the second stage. */
     private void scoreAgain(FeatureExtractor extractor, Page page, int paragraph, Trees second, double[] into) {
         int count = second.outputs();
         if (!rescored) {

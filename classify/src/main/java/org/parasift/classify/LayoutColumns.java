@@ -83,7 +83,6 @@ final class LayoutColumns {
     private boolean errorPage;
     private boolean legacy;
 
-    /** What is known about one paragraph. */
     private static final class Line {
         final float[] scores = new float[SCORES.size()];
         String text = "";

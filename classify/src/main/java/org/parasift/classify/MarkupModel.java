@@ -13,10 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the story of a web page from its boilerplate by markup and layout, in any language. Two stages of boosted trees
- * give each block the log-odds of spam. Immutable and thread-safe.
- *
- * @see ParagraphClassifier#withMarkup
+ * Separates the story of a web page from its boilerplate by markup and layout, in any language. Two stages of boosted
+ * trees give each block the log-odds of spam. Immutable and thread-safe; see {@link ParagraphClassifier#withMarkup}.
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "OMIT", "MANI");

@@ -275,11 +275,7 @@ public final class Model {
         return rescored(parts.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
-    /**
-     * Declares that web pages are classified by the built-in markup model wherever this model is used.
-     *
-     * @return a copy whose manifest has {@code markup = built-in}
-     */
+    /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */
     public Model withBuiltInMarkup() {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.put("markup", "built-in");
@@ -489,7 +485,6 @@ public final class Model {
         return new Model(parts.with(other, knowledge()), metadata);
     }
 
-    /** Returns a model whose probabilities differ, so that the self-checks no longer apply. */
     private Model rescored(ModelParts other) {
         return new Model(other, metadata.withoutSelfChecks());
     }

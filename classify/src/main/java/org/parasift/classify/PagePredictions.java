@@ -130,7 +130,6 @@ final class PagePredictions implements Predictions {
         return text.pipeline().decide(result).toVerdict(paragraph);
     }
 
-    /** Returns whether the text model scores a block. */
     private boolean isByText(int block) {
         return english
                 && scores.isUnmarked(block)

@@ -32,12 +32,7 @@ public final class ParagraphClassifier {
     /** The predictions for {@code markup.page}, computed on first use. */
     private volatile @Nullable PagePredictions predictions;
 
-    /**
-     * How web pages are classified.
-     *
-     * @param model null for text-only classification; a supplier, so that plain text never loads the built-in model
-     * @param page the page that this classifier was configured for, if any
-     */
+    /** Configures web pages. The model is null for text only, and a supplier so that plain text never loads it. */
     private record Markup(
             @Nullable Supplier<MarkupModel> model,
             boolean bodyOnly,
@@ -54,11 +49,8 @@ public final class ParagraphClassifier {
 
     /**
      * Returns the classifier with the built-in models, which are read on first use. Its labels are {@code on-topic} and
-     * {@code spam}. Plain text must be English news with one paragraph per line; {@linkplain #forPage web pages} can be in any
-     * language.
-     *
-     * <p>English articles that are not about geopolitics are spam as a whole; see {@link ArticleCleaner#anySubject()}. The
-     * model's {@linkplain Model#manifest() manifest} lists its training data and metrics.
+     * {@code spam}. Plain text must have one paragraph per line. Articles that are not about geopolitics are spam as a
+     * whole; see {@link #anyTopic()}. The {@linkplain Model#manifest() manifest} lists the training data and metrics.
      *
      * @return the shared classifier
      * @throws ModelFormatException if the jar was built without a model

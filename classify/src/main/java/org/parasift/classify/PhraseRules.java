@@ -60,10 +60,7 @@ final class PhraseRules {
         return phrases.isEmpty();
     }
 
-    /**
-     * Classifies an article and applies the phrases. A match has probability 1 and the label that agrees with its decision, if
-     * the model has one.
-     */
+    /** Classifies an article and applies the phrases. A match has probability 1 and any label that fits its decision. */
     Result classify(ParagraphClassifier classifier, Article article) {
         List<Verdict> verdicts = new ArrayList<>(classifier.classify(article));
         List<String> reasons = new ArrayList<>();

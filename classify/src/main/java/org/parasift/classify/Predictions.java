@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.text.Paragraph;
 
-/** The predictions for one text or web page. Thread-safe. */
 interface Predictions {
     Verdict verdict(Paragraph paragraph);
 

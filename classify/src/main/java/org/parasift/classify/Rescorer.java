@@ -16,10 +16,8 @@ interface Rescorer {
     };
 
     /**
-     * Revises a result in place.
-     *
-     * @param whole the predictor that scored the paragraph; it is left at that paragraph
-     * @return the predictor whose scores now explain the result, or null if that has not changed
+     * Revises a result in place, leaving {@code whole} at the same paragraph. Returns the predictor whose scores now
+     * explain the result, or null if that has not changed.
      */
     @Nullable
     ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result);

@@ -2,11 +2,7 @@ package org.parasift.classify;
 
 import java.util.List;
 
-/**
- * A text and the probabilities that a model gave it when it was created. A model that no longer reproduces them is refused.
- *
- * @param probabilities in the order of the model's labels, before rescoring
- */
+/** A text and its probabilities before rescoring, by label. A model that no longer reproduces them is refused. */
 record SelfCheck(String text, List<Double> probabilities) {
     private static final double TOLERANCE = 1e-6;
 

@@ -23,8 +23,6 @@ final class SentenceScores {
     private int firstLength;
     private float highestSpam;
     private float highestPage;
-
-    /** The most story-like sentence. */
     private Scores best = MISSING;
 
     private int bestStart;
@@ -35,11 +33,8 @@ final class SentenceScores {
     }
 
     /**
-     * Scores a paragraph's sentences.
-     *
-     * @param textStart the offset after a leading timestamp, or 0
-     * @param split false to treat the paragraph as one sentence
-     * @param row a row that starts with the paragraph's first-stage values
+     * Scores a paragraph's sentences, or all of it as one unless {@code split}. The text starts at {@code textStart},
+     * after any timestamp, and {@code row} starts with the paragraph's first-stage values.
      */
     void open(FeatureExtractor extractor, String paragraph, int textStart, boolean split, float[] row) {
         text = paragraph;

@@ -7,10 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The multilingual part of a {@link TopicModel}.
- *
- * @param wordLanguage the language in which the word model also applies
- * @param margins the other supported languages, each with a number that is added to the log-odds
+ * The multilingual part of a {@link TopicModel}. The word model also applies in {@code wordLanguage}. Each other
+ * supported language has a margin that is added to the log-odds.
  */
 record SubwordModel(SubwordWeights weights, String wordLanguage, SortedMap<String, Double> margins) {
     SubwordModel {

@@ -318,11 +318,7 @@ public final class BlockFeatures {
 
     private static final String[] LEVELS = {"-1", "-2", "-3"};
 
-    /**
-     * Returns the columns that the second stage adds.
-     *
-     * @param story the first-stage probability that each block is part of the story
-     */
+    /** Returns the second-stage columns, given the first-stage probability that each block is story text. */
     public Columns second(double[] story) {
         Columns columns = new Columns();
         Sums mass = new Sums(n, i -> story[i] * text.size[i]);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Where each block is in the element tree. Every pass is linear in the number of elements, whatever their depth. */
+/** Locates each block in the element tree. Every pass is linear in the number of elements, whatever their depth. */
 final class BlockLayout {
     /** Tags that count as one feature are separated by spaces; the first names the feature. */
     private static final List<String> TAGS = List.of(

@@ -3,7 +3,7 @@ package org.parasift.classify.internal.markup;
 import java.util.Arrays;
 import java.util.List;
 
-/** What the characters and words of each block show, without a dictionary of its language. */
+/** Describes the characters and words of each block, without a dictionary of its language. */
 final class BlockText {
     /** Phrases of boilerplate in widely used languages. An indented line continues its group. */
     static final Keywords CUES = new Keywords("""

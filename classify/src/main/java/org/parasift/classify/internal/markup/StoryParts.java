@@ -8,7 +8,6 @@ import java.util.stream.Stream;
  * rules place them relative to the body that the model found.
  */
 public final class StoryParts {
-    /** What a block is, apart from the model's score. */
     public enum Part {
         /** The model decides. */
         NONE,
@@ -72,11 +71,7 @@ public final class StoryParts {
 
     private StoryParts() {}
 
-    /**
-     * Returns the part of each block.
-     *
-     * @param story whether each block is in the story according to the model or the ground truth
-     */
+    /** Returns the part of each block, given which blocks are story text according to the model or the ground truth. */
     public static Part[] of(BlockFeatures page, boolean[] story) {
         Part[] parts = new Part[page.count()];
         Arrays.fill(parts, Part.NONE);

@@ -2,7 +2,6 @@ package org.parasift.classify.internal.markup;
 
 import java.util.function.IntToDoubleFunction;
 
-/** Prefix sums of one value per block. */
 final class Sums {
     private final double[] before;
 

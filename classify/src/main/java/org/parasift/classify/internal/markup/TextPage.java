@@ -10,11 +10,7 @@ import org.parasift.text.Article;
 public final class TextPage {
     private TextPage() {}
 
-    /**
-     * Returns a page with one block per paragraph of a layout.
-     *
-     * @param source the article from which the layout was made, with its Markdown syntax
-     */
+    /** Returns a page with one block per paragraph of a layout, whose {@code source} still has its Markdown syntax. */
     public static PageTree of(Article source, Layout layout) {
         List<PageTree.Element> elements = new ArrayList<>(List.of(new PageTree.Element(0, "body", "", true)));
         List<PageTree.Block> blocks = new ArrayList<>();

@@ -10,17 +10,14 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Tells texts in a language that a model of English news has not learned: most letters are not Latin; or <i>the</i> is rare
- * and many words are missing from the model's lexicon. Words with a capital don't count there, since they may be names.
- * Immutable and thread-safe.
+ * Detects text that an English news model cannot classify: most letters are not Latin, or <i>the</i> is rare and many
+ * lower-case words are missing from the model's lexicon. Immutable and thread-safe.
  */
 public final class LanguageCheck {
     private static final int SAMPLES = 8;
-
-    /** Chars of a sample. */
     private static final int SAMPLE = 128;
 
-    /** Fewer letters are a menu, a name or a title. */
+    /** Shorter texts may be menus, names or titles. */
     private static final int ENOUGH_LETTERS = 100;
 
     /** English has <i>the</i>, alone or within words, once in 50 letters; other languages have it once in 1,000. */
@@ -33,7 +30,7 @@ public final class LanguageCheck {
 
     private final Tokenizer tokenizer;
     private final Optional<Lexicon> lexicon;
-    /** The sorted keys of the lexicon; made for the first text that may be in another language. */
+    /** The sorted keys of the lexicon, built for the first text that may be in another language. */
     private volatile long @Nullable [] words;
 
     public LanguageCheck(Tokenizer tokenizer, Optional<Lexicon> lexicon) {
@@ -41,7 +38,7 @@ public final class LanguageCheck {
         this.lexicon = lexicon;
     }
 
-    /** Whether the model has not learned the language of a text; false if the text is too short to tell. */
+    /** Returns whether a text is in an unsupported language; false if it is too short to tell. */
     public boolean isUnknown(char[] text, int from, int to, Tokens scratch) {
         if (isEnglish(text, from, to)) {
             return false;
@@ -64,7 +61,7 @@ public final class LanguageCheck {
                         && hasUnknownWords(text, from, to, scratch));
     }
 
-    /** Whether <i>the</i> is frequent in samples from all over the text, so that nothing else need be asked. */
+    /** Returns whether <i>the</i> is frequent in samples from across the text, which makes other checks unnecessary. */
     private static boolean isEnglish(char[] text, int from, int to) {
         int step = Math.max(SAMPLE, (to - from) / SAMPLES);
         int read = 0;
@@ -85,7 +82,7 @@ public final class LanguageCheck {
         return count;
     }
 
-    /** Whether a letter stands for a syllable or a word: Hangul, kana, ideographs. */
+    /** Tests for letters that represent a syllable or a word: Hangul, kana and ideographs. */
     private static boolean isDense(char c) {
         return c >= 0x2E80 && c < 0xFB00;
     }

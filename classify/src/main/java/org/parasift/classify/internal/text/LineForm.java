@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * their order and names are part of the model format. The fixed weights apply only to older second-stage models.
  */
 public enum LineForm {
-    /** A line of Markdown whose words all stand in links, as to other stories and sections. */
+    /** A Markdown line that consists only of links. */
     LINKS("markdown:links", 3),
 
     /** The first main heading of Markdown, the headline of the story. */
@@ -17,7 +17,7 @@ public enum LineForm {
     /** A field of an article from a press database, such as {@code LENGTH: 264 words}. */
     FIELD("database:field", 3),
 
-    /** A date that stands alone before an event of a timeline. */
+    /** A date on its own line, before an event of a timeline. */
     DATE("timeline:date", -3),
 
     /** The heading of links to other stories, such as {@code Read more:}. */
@@ -26,19 +26,19 @@ public enum LineForm {
     /** A short line below such a heading. */
     BELOW_RELATED("line:below-related", 2),
 
-    /** A headline behind a word or an arrow that leads to it, such as {@code Watch | How the war began}. */
+    /** A headline after a pointing word or arrow, such as {@code Watch | How the war began}. */
     POINTER("line:pointer", 3),
 
-    /** A picture's source alone. */
+    /** An image credit without a caption. */
     CREDIT("line:credit", 3),
 
-    /** Who the author is, at the end of a text. */
+    /** An author's biography at the end of a text. */
     AUTHOR("line:author", 3),
 
-    /** What an editor says of the text itself: that it was corrected, or where it stood first. */
+    /** An editor's note, correction or syndication notice. */
     NOTE("line:note", 3),
 
-    /** The description of a picture with its source. */
+    /** An image caption with its credit. */
     CAPTION("line:caption", -2),
 
     /** A post on a social network that a story quotes, or its date. */
@@ -50,7 +50,7 @@ public enum LineForm {
     /** A few words in capitals between paragraphs of prose. */
     SUBHEADING("line:subheading", -1.5),
 
-    /** What introduces the next paragraph, with a colon at its end. */
+    /** A line that introduces the next paragraph and ends with a colon. */
     INTRODUCTION("line:introduction", -1);
 
     private final String reason;

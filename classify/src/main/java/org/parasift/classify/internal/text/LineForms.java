@@ -47,20 +47,18 @@ public final class LineForms {
             Pattern.compile("(?i)((mon|tues|wednes|thurs|fri|satur|sun)day,? )?(\\d{1,2} )?"
                     + "(jan|feb|mar|apr|may|june?|july?|aug|sep|oct|nov|dec)[a-z]*\\.?( \\d{1,2})?(,? \\d{4})?:?");
 
-    /** Fewer dates make no timeline. */
     private static final int DATES = 3;
 
-    /** Lines of Markdown over which a link can stretch. */
+    /** The maximum number of lines in a Markdown link. */
     private static final int LONGEST_LINK = 9;
 
     private static final int LINES_BELOW_RELATED = 8;
 
-    /** An author is introduced in one of so many last lines, and not in so many first ones. */
+    /** A biography is in one of this many last lines, and not in as many first ones. */
     private static final int END = 7;
 
     private static final int BEGINNING = 4;
 
-    /** The paragraphs as a reader sees them: invisible marks count for nothing. */
     private final String[] lines;
 
     private final Map<Integer, LineForm> forms = new HashMap<>();
@@ -168,7 +166,7 @@ public final class LineForms {
         }
     }
 
-    /** In a timeline prose follows each date and stands before each but the first; in a list of links headlines do. */
+    /** Detects timelines, in which dates alternate with prose rather than with headlines. */
     private void addDates() {
         List<Integer> dates = new ArrayList<>();
         for (int p = 0; p + 1 < lines.length; p++) {

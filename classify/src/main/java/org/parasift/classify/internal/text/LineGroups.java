@@ -186,7 +186,7 @@ final class LineGroups {
         return width <= WIDEST_COLUMN && 10 * full >= 7L * broken.size() ? width : 0;
     }
 
-    /** Whether a line ends because the next word does not fit. Proportional fonts make the width vary. */
+    /** Returns whether a line ends because the next word does not fit. Proportional fonts make the width vary. */
     private static boolean isFull(String line, String next, int width) {
         int word = next.indexOf(' ') < 0 ? next.length() : next.indexOf(' ');
         return line.length() + 1 + word > 0.85 * width && Math.max(line.length(), next.length()) <= 1.25 * width;
@@ -202,7 +202,7 @@ final class LineGroups {
         return end >= 0 && ".!?…:".indexOf(line.charAt(end)) >= 0 && !goesOn;
     }
 
-    /** Whether a line ends with a comma, a divided word or a word such as "the". */
+    /** Tests for a final comma, a divided word or a word such as "the". */
     private static boolean endsOpen(String line) {
         int space = line.lastIndexOf(' ');
         return space > 0
@@ -211,14 +211,14 @@ final class LineGroups {
                         || (line.indexOf(' ') < space && OPEN_WORDS.contains(line.substring(space + 1))));
     }
 
-    /** Whether a line starts in mid-sentence. */
+    /** Tests whether a line starts in mid-sentence. */
     private static boolean resumes(String line) {
         return startsLowerCase(line)
                 || (!line.isEmpty() && ",.;:)’”".indexOf(line.charAt(0)) >= 0 && !line.startsWith(".."))
                 || line.startsWith("'s ");
     }
 
-    /** Whether a line starts with an ordinary lower-case word, unlike "iPhone", "example.org" or "user42". */
+    /** Tests for an ordinary lower-case first word, unlike "iPhone", "example.org" or "user42". */
     private static boolean startsLowerCase(String line) {
         int end = 0;
         while (end < line.length() && Chars.isLower(line.charAt(end))) {

@@ -9,10 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.text.Chars;
 
-/**
- * Detects the {@link LineForm}s that depend on one line alone. Phrases are compared in lower case, without surrounding
- * punctuation.
- */
+/** Detects the {@link LineForm}s of a single line. Phrases are compared in lower case, without outer punctuation. */
 final class LinePatterns {
     static final int LONGEST_SUBHEADING = 60;
 
@@ -26,82 +23,23 @@ final class LinePatterns {
     private static final int SHORTEST_PROSE = 80;
 
     /** Whole lines above links to other stories. */
-    private static final Set<String> RELATED = Set.of(
-            "useful reading",
-            "further reading",
-            "more reading",
-            "related reading",
-            "recommended reading",
-            "suggested reading",
-            "read also",
-            "read more",
-            "read next",
-            "read on",
-            "read this",
-            "also read",
-            "must read",
-            "must-read",
-            "see also",
-            "more like this",
-            "more stories",
-            "more news",
-            "more coverage",
-            "related",
-            "related stories",
-            "related articles",
-            "related content",
-            "related coverage",
-            "related links",
-            "related posts",
-            "related news",
-            "don't miss",
-            "you may like",
-            "you may also like",
-            "you might like",
-            "you might also like",
-            "you may be interested in",
-            "you may also be interested in",
-            "you might be interested in",
-            "you might also be interested in",
-            "recommended",
-            "recommended for you",
-            "most read",
-            "most popular",
-            "latest news",
-            "trending",
-            "trending now");
+    private static final Set<String> RELATED = Set.copyOf(phrases("""
+            useful reading, further reading, more reading, related reading, recommended reading, suggested reading,
+            read also, read more, read next, read on, read this, also read, must read, must-read, see also,
+            more like this, more stories, more news, more coverage, related, related stories, related articles,
+            related content, related coverage, related links, related posts, related news, don't miss, you may like,
+            you may also like, you might like, you might also like, you may be interested in,
+            you may also be interested in, you might be interested in, you might also be interested in, recommended,
+            recommended for you, most read, most popular, latest news, trending, trending now"""));
 
-    /** What stands before a colon or bar. */
+    /** Labels that precede a colon or bar. */
     private static final Map<String, LineForm> LABELS = new HashMap<>();
 
     static {
-        for (String label : List.of(
-                "read",
-                "read more",
-                "read also",
-                "read next",
-                "also read",
-                "more",
-                "see",
-                "see also",
-                "related",
-                "related story",
-                "related article",
-                "related video",
-                "watch",
-                "watch live",
-                "watch now",
-                "watch more",
-                "listen",
-                "listen now",
-                "go deeper",
-                "check out",
-                "further reading",
-                "don't miss",
-                "in pictures",
-                "explainer",
-                "opinion",
-                "analysis")) {
+        for (String label : phrases("""
+                read, read more, read also, read next, also read, more, see, see also, related, related story,
+                related article, related video, watch, watch live, watch now, watch more, listen, listen now,
+                go deeper, check out, further reading, don't miss, in pictures, explainer, opinion, analysis""")) {
             LABELS.put(label, LineForm.POINTER);
         }
         for (String label : List.of("credit", "image credit", "photo credit", "picture credit")) {
@@ -150,7 +88,10 @@ final class LinePatterns {
 
     private LinePatterns() {}
 
-    /** The form of a line; null if it has none. */
+    private static List<String> phrases(String list) {
+        return List.of(list.split(",\\s", -1));
+    }
+
     static @Nullable LineForm of(String line) {
         char first = line.charAt(0);
         char last = line.charAt(line.length() - 1);
@@ -225,7 +166,7 @@ final class LinePatterns {
         return length > LONGEST_SUBHEADING && CAPTION.matcher(end).find() ? LineForm.CAPTION : null;
     }
 
-    /** Where the label of a line ends, at a colon or bar; -1 if it has none. */
+    /** Returns the offset of the colon or bar that ends a line's label, or -1. */
     private static int label(String line) {
         for (int i = 0; i < Math.min(line.length(), LONGEST_LABEL); i++) {
             if (line.charAt(i) == ':' || line.charAt(i) == '|') {
@@ -247,12 +188,12 @@ final class LinePatterns {
         return text.substring(from, to).toLowerCase(Locale.ROOT).replace('’', '\'');
     }
 
-    /** Whether a line says who the author is, as at the end of an article; anywhere else it may be part of the story. */
+    /** Tests for an author's biography, which is boilerplate only at the end of an article. */
     static boolean isAuthor(String line) {
         return AUTHOR.matcher(line).lookingAt() && !line.contains(" said");
     }
 
-    /** Whether a line can stand in a list of headlines. */
+    /** Tests whether a line is short enough for a list of headlines. */
     static boolean isShort(String line) {
         int length = line.length();
         return length <= LONGEST_LISTED
@@ -260,19 +201,19 @@ final class LinePatterns {
                 && (length < 2 || ".!;:,".indexOf(line.charAt(length - 2)) < 0);
     }
 
-    /** Whether a line is a few words in capitals. */
+    /** Tests for a few words in capitals. */
     static boolean isInCapitals(String line) {
         return line.chars().noneMatch(Character::isLowerCase)
                 && CAPITALS.matcher(line).find()
                 && !NO_SUBHEADING.matcher(line).find();
     }
 
-    /** Whether a line is long, and ends as a sentence does. */
+    /** Tests for a long line that ends like a sentence. */
     static boolean isProse(String line) {
         return line.length() >= SHORTEST_PROSE && isSentence(line);
     }
 
-    /** Whether a line ends as a sentence does, and is no heading. */
+    /** Tests for a line that ends like a sentence and is not a heading. */
     static boolean isSentence(String line) {
         return line.length() >= SHORTEST_SENTENCE && ".!?\"”’)".indexOf(line.charAt(line.length() - 1)) >= 0;
     }

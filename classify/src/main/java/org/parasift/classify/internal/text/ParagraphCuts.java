@@ -8,9 +8,8 @@ import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
 /**
- * Removes paragraphs from a text and leaves the rest unchanged, char for char. With a paragraph goes its line, line end
- * included. Of blank lines between paragraphs one run stays where there was one, so blocks stay apart; none stays at the
- * beginning or the end of what is left.
+ * Removes paragraphs, with their line breaks, and leaves all other characters unchanged. One run of blank lines remains
+ * between blocks, and none at the start or end of the text.
  *
  * <pre>
  * "A␊␊spam␊␊B␊"  =>  "A␊␊B␊"      "A␊spam␊B␊"  =>  "A␊B␊"      "A␊␊spam␊"  =>  "A␊"
@@ -19,10 +18,10 @@ import org.parasift.text.ParagraphSplitter;
 public final class ParagraphCuts {
     private ParagraphCuts() {}
 
-    /** What is taken out with a paragraph: the chars from {@code start} to {@code end}, exclusive. */
+    /** The range of characters that is removed with a paragraph; {@code end} is exclusive. */
     public record Span(Paragraph paragraph, int start, int end) {}
 
-    /** What goes when the paragraphs with these indices are dropped: spans in order, without overlap. */
+    /** Returns the spans to remove for the dropped paragraphs, in order and without overlaps. */
     public static List<Span> spans(Article article, IntPredicate dropped) {
         List<Paragraph> paragraphs = article.paragraphs();
         List<Span> spans = new ArrayList<>();
@@ -92,7 +91,7 @@ public final class ParagraphCuts {
         return rest.append(article.text(), from, article.text().length()).toString();
     }
 
-    /** Offset of the first char of the line that has a char at {@code at}. */
+    /** Returns the start of the line that contains an offset. */
     private static int lineStart(String text, int at) {
         int start = at;
         while (start > 0 && !ParagraphSplitter.isLineEnd(text.charAt(start - 1))) {

@@ -38,7 +38,7 @@ public final class SentenceEnds {
         return last > 0 && ".!?".indexOf(text.charAt(last)) >= 0 && text.charAt(last - 1) != '.';
     }
 
-    /** Whether the period at {@code dot} follows an initial or a short title, as in "U.S." or "Gen.". */
+    /** Returns whether the period at {@code dot} follows an initial or a short title, as in "U.S." or "Gen.". */
     static boolean isAbbreviation(String text, int dot) {
         int start = dot;
         while (start > 0 && dot - start < 4 && Chars.isLetter(text.charAt(start - 1))) {

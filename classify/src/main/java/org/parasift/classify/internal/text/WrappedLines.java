@@ -7,13 +7,11 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * An article whose lines were wrapped at a fixed width, with the paragraphs that they form.
+ * An article with its hard-wrapped lines joined. Lines count as wrapped if none is long and most end only because the
+ * next word would not fit, many of them in mid-sentence. A blank line always ends a paragraph.
  *
- * <p>Lines are wrapped if none is long and most end only because the next word would not fit, many of them in mid-sentence.
- * Then such a line belongs to the next one, unless a blank line comes between.
- *
- * @param joined the article with a blank in place of every line end within a paragraph; all offsets stay
- * @param paragraphs for each line the number of its paragraph in {@code joined}
+ * @param joined the article with spaces for the line breaks within paragraphs, so that offsets are unchanged
+ * @param paragraphs the index in {@code joined} of each line's paragraph
  */
 public record WrappedLines(Article joined, List<Integer> paragraphs) {
     /** The longest line of wrapped text. */
@@ -22,10 +20,10 @@ public record WrappedLines(Article joined, List<Integer> paragraphs) {
     /** Shorter lines are those of lists and poems. */
     private static final int NARROWEST = 40;
 
-    /** How much room may be left at a line's end beside the next word: some programs even lines out. */
+    /** The fraction of the width that may stay unused, because some programs balance their lines. */
     private static final double SLACK = 0.1;
 
-    /** The paragraphs of an article whose lines are wrapped; empty if they are not. */
+    /** Joins the wrapped lines of an article; returns empty if it has none. */
     public static Optional<WrappedLines> of(Article article) {
         List<Paragraph> lines = article.paragraphs();
         int width = 0;
@@ -52,14 +50,14 @@ public record WrappedLines(Article joined, List<Integer> paragraphs) {
         return 2 * full > pairs && 2 * midSentence >= full ? Optional.of(join(article, width)) : Optional.empty();
     }
 
-    /** Whether a line is but a part of its paragraph. */
+    /** Returns whether a line is only part of its paragraph. */
     public boolean isPart(int line) {
         int paragraph = paragraphs.get(line);
         return (line > 0 && paragraphs.get(line - 1) == paragraph)
                 || (line + 1 < paragraphs.size() && paragraphs.get(line + 1) == paragraph);
     }
 
-    /** Whether the first word of the next line would not have fitted into a line. */
+    /** Returns whether the first word of the next line would not have fitted on a line. */
     private static boolean isContinued(Article article, int line, int width) {
         Paragraph own = article.paragraphs().get(line);
         Paragraph next = article.paragraphs().get(line + 1);
