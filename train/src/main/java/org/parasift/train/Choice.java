@@ -16,11 +16,8 @@ import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.TrainerSpec;
 
 /**
- * Selects among several settings by cross-validation on the training data. All candidates are scored on the same folds. The most
- * accurate wins, or the first in a tie.
- *
- * @param tried all candidates with their scores, in the order given
- * @param best the winner
+ * Selects among settings by cross-validation on the training data. All candidates are scored on the same folds and
+ * listed in {@code tried} in the order given. The most accurate wins, or the first in a tie.
  */
 public record Choice(List<Tried> tried, Candidate best) {
     private static final double CLEAR_LEAD = 1.5;
@@ -29,36 +26,19 @@ public record Choice(List<Tried> tried, Candidate best) {
         tried = List.copyOf(tried);
     }
 
-    /**
-     * Settings to try.
-     *
-     * @param recipe the features; if empty, the default for the data
-     * @param name the recipe's name as the user gave it
-     */
+    /** Settings to try. An empty recipe means the default for the data; {@code name} is its name as the user gave it. */
     public record Candidate(TrainerSpec trainer, Optional<FeatureRecipe> recipe, String name) {}
 
     /** A candidate's accuracy and macro F1 on held-out folds. */
     public record Tried(Candidate candidate, double accuracy, double macroF1) {}
 
-    /**
-     * Cross-validates all candidates.
-     *
-     * @param data the labelled data
-     * @param settings the settings, whose trainer and recipe are replaced
-     * @param candidates at least one candidate
-     */
+    /** Cross-validates one or more candidates, each of which replaces the trainer and recipe of {@code settings}. */
     public static Choice of(
             Corpus data, TrainRun.Settings settings, List<Candidate> candidates, TrainRun.Progress progress) {
         return of(data, settings, candidates, progress, 0);
     }
 
-    /**
-     * Cross-validates all candidates, and keeps the first unless another is more accurate by {@value #CLEAR_LEAD} standard errors.
-     *
-     * @param data the labelled data
-     * @param settings the settings, whose trainer and recipe are replaced
-     * @param candidates at least one candidate
-     */
+    /** Like {@link #of}, but keeps the first candidate unless another leads by {@value #CLEAR_LEAD} standard errors. */
     public static Choice preferringFirst(
             Corpus data, TrainRun.Settings settings, List<Candidate> candidates, TrainRun.Progress progress) {
         return of(data, settings, candidates, progress, CLEAR_LEAD);

@@ -26,11 +26,8 @@ public final class DefaultSettings {
     private DefaultSettings() {}
 
     /**
-     * Lists the settings to compare, the preferred one first.
-     *
-     * @param corpus the labelled data
-     * @param vectors the table that the user asked for, which every candidate then uses
-     * @return the candidates for {@link Choice#preferringFirst}
+     * Lists the candidates for {@link Choice#preferringFirst}, the preferred one first. If the user asked for a table
+     * of {@code vectors}, every candidate uses it.
      */
     public static List<Choice.Candidate> candidates(Corpus corpus, Optional<VectorTable> vectors) {
         String name = corpus.plain() ? "texts" : "articles";

@@ -20,12 +20,7 @@ import org.parasift.train.fit.ExtractedRows;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 
-/**
- * Cross-validates, calibrates and fits a model from scratch.
- *
- * @param rows the features of the corpus's counted rows
- * @param maxFeatures if above 0, models are compacted to this many features
- */
+/** Cross-validates, calibrates and fits a model on the counted rows. A positive {@code maxFeatures} compacts it. */
 record LinearTraining(
         Corpus corpus,
         Split split,

@@ -6,17 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import org.parasift.train.eval.Decisions;
 
-/**
- * Records how {@link FineTuneRun} chose between a fine-tuned model and one trained from scratch.
- *
- * @param candidates the compared models, including the unchanged base model
- * @param reason why the chosen one was chosen
- */
+/** Records how and why {@link FineTuneRun} chose among the base model, a fine-tuned one and one trained from scratch. */
 public record ModelSelection(List<Candidate> candidates, String reason) {
-    /** The name of the fine-tuned candidate. */
     public static final String FINE_TUNED = "fine-tuned";
-
-    /** The name of the candidate trained from scratch. */
     public static final String FROM_SCRATCH = "from scratch";
 
     /** Copies the list. */
@@ -25,10 +17,8 @@ public record ModelSelection(List<Candidate> candidates, String reason) {
     }
 
     /**
-     * Holds a model's keep and drop decisions on held-out paragraphs.
+     * A model's keep and drop decisions on held-out paragraphs, and whether it was chosen and written.
      *
-     * @param name the model's name
-     * @param chosen whether this model was written
      * @param heldOut the decisions on the run's folds; empty if all articles trained the base model
      * @param unseenSites the decisions on folds by site; empty unless these were run in addition
      */

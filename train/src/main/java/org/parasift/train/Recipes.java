@@ -20,12 +20,7 @@ public final class Recipes {
 
     private Recipes() {}
 
-    /**
-     * Looks up a recipe.
-     *
-     * @param name {@code articles}, {@code texts} or {@code words}, optionally followed by {@value #WITH_VECTORS}
-     * @return the recipe, or empty for any other name
-     */
+    /** Looks up {@code articles}, {@code texts} or {@code words}, optionally followed by {@value #WITH_VECTORS}. */
     public static Optional<FeatureRecipe> named(String name) {
         if (name.endsWith(WITH_VECTORS)) {
             return named(name.substring(0, name.length() - WITH_VECTORS.length()))
@@ -42,12 +37,9 @@ public final class Recipes {
     }
 
     /**
-     * Adds pretrained vectors to a recipe, or replaces the table of those that it has.
+     * Returns a recipe with pretrained vectors added, or with its vector table replaced.
      *
-     * @param recipe the recipe
-     * @param table the vectors
      * @param signed false for a trainer that requires non-negative features
-     * @return the new recipe
      */
     public static FeatureRecipe withVectors(FeatureRecipe recipe, VectorTable table, boolean signed) {
         List<FeatureFamily> families = new ArrayList<>();

@@ -28,14 +28,7 @@ import org.parasift.train.tribuo.internal.TribuoFit;
 public final class TribuoRun {
     private TribuoRun() {}
 
-    /**
-     * The outcome of a run.
-     *
-     * @param split the cross-validation folds
-     * @param evaluation the scores on held-out folds
-     * @param warnings limitations of the scores or the model
-     * @param files the model, the manifest and the metrics
-     */
+    /** The folds, the scores on them, their limitations, and the files written: the model, manifest and metrics. */
     public record Result(Split split, Evaluation evaluation, List<String> warnings, List<Path> files) {
         public Result {
             warnings = List.copyOf(warnings);
@@ -44,14 +37,9 @@ public final class TribuoRun {
     }
 
     /**
-     * Runs the job. The model is neither calibrated nor compacted.
+     * Runs the job with a {@link TrainerSpec.Configured} trainer. The model is neither calibrated nor compacted.
      *
-     * @param data the labelled data
-     * @param settings the settings, whose trainer must be a {@link TrainerSpec.Configured}
-     * @param progress receives the steps
-     * @return the scores and the files written
      * @throws InputException if the data cannot be cross-validated or the trainer fails
-     * @throws IOException if writing fails
      */
     public static Result run(Corpus data, TrainRun.Settings settings, TrainRun.Progress progress) throws IOException {
         if (!(settings.trainer() instanceof TrainerSpec.Configured configured)) {

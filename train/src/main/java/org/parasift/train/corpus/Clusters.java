@@ -44,11 +44,8 @@ public final class Clusters {
     }
 
     /**
-     * Clusters articles. The result does not depend on their order.
-     *
-     * @param articles the articles
-     * @param plain whether they are standalone texts
-     * @return for each article, the index of the first article in its cluster
+     * Returns, for each article, the index of the first article in its cluster. The clusters do not depend on the order
+     * of the articles. {@code plain} means that they are standalone texts.
      */
     public static int[] of(List<Article> articles, boolean plain) {
         Clusters clusters = new Clusters(articles.size());

@@ -55,29 +55,17 @@ public record Corpus(
         this(name, file, plain, articles, examples, hashes, replaced, new Notices());
     }
 
-    /**
-     * Returns the labels in use.
-     *
-     * @return the distinct labels of the {@linkplain #counted() counted rows}, sorted
-     */
+    /** Returns the distinct labels of the {@linkplain #counted() counted rows}, sorted. */
     public List<String> labels() {
         return counted().stream().map(Example::label).distinct().sorted().toList();
     }
 
-    /**
-     * Returns the rows that are trained on and scored.
-     *
-     * @return the rows not marked {@link Sure#NO}, in order
-     */
+    /** Returns the rows that are trained on and scored, in order: those not marked {@link Sure#NO}. */
     public List<Example> counted() {
         return examples.stream().filter(Example::counts).toList();
     }
 
-    /**
-     * Warns about labels that are accepted suggestions of the labelling page.
-     *
-     * @return the warning, or empty if there are none
-     */
+    /** Returns a warning if any labels are accepted suggestions of the labelling page. */
     public Optional<String> suggestionWarning() {
         List<Example> rows = counted();
         long accepted = rows.stream().filter(row -> row.metadata().accepted()).count();
@@ -88,12 +76,7 @@ public record Corpus(
                                 + " are not an independent test (label a test set with 'parasift label --blind')");
     }
 
-    /**
-     * Removes articles.
-     *
-     * @param ids the IDs of the articles to remove
-     * @return the remaining corpus
-     */
+    /** Returns this corpus without the articles that have the given IDs. */
     public Corpus without(Set<String> ids) {
         List<Article> others =
                 articles.stream().filter(article -> !ids.contains(article.id())).toList();
@@ -104,9 +87,8 @@ public record Corpus(
     }
 
     /**
-     * Checks that a model knows every label.
+     * Checks that every label is among a model's {@code known} labels.
      *
-     * @param known the model's labels
      * @param model the model's name in the message
      * @param consequence text to append to the message
      * @throws InputException if a row has an unknown label or several labels
@@ -124,11 +106,7 @@ public record Corpus(
         }
     }
 
-    /**
-     * Checks that the rows are paragraphs of articles.
-     *
-     * @throws InputException if they are standalone texts
-     */
+    /** Throws {@link InputException} if the rows are standalone texts rather than paragraphs of articles. */
     public void requireArticles() {
         if (plain) {
             throw new InputException(
@@ -136,12 +114,7 @@ public record Corpus(
         }
     }
 
-    /**
-     * Respells labels that differ from the given ones only in case, spaces, hyphens or underscores.
-     *
-     * @param others the preferred spellings
-     * @return a corpus with those spellings
-     */
+    /** Returns a copy with labels respelled to match {@code others} in case, spaces, hyphens and underscores. */
     public Corpus spelledLike(Iterable<String> others) {
         return spelled(new LabelSpellings(others), new Notices());
     }
@@ -160,12 +133,7 @@ public record Corpus(
         return new Corpus(name, file, plain, articles, spelled, hashes, replaced, notices);
     }
 
-    /**
-     * Checks that a classifier can be trained on this corpus.
-     *
-     * @return this corpus
-     * @throws InputException if it has fewer than two labels, or a row with several
-     */
+    /** Returns this corpus, or throws {@link InputException} if it has fewer than two labels or a row with several. */
     public Corpus trainable() {
         rejectSeveralLabels(Set.of());
         List<String> labels = labels();

@@ -25,13 +25,7 @@ public record CorpusOptions(
         boolean naIsLabel,
         long largest,
         UnaryOperator<String> markup) {
-    /**
-     * Returns the default options.
-     *
-     * @param columns the column names
-     * @param lenient whether to replace malformed bytes and skip malformed records
-     * @return the options
-     */
+    /** Returns the default options. If {@code lenient}, malformed bytes are replaced and malformed records skipped. */
     public static CorpusOptions of(CsvColumns columns, boolean lenient) {
         return new CorpusOptions(
                 columns,

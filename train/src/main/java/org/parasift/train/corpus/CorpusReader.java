@@ -44,14 +44,7 @@ public final class CorpusReader {
         this.options = options;
     }
 
-    /**
-     * Reads a file or folder.
-     *
-     * @param path the file or folder
-     * @param options how to read it
-     * @return the labelled data
-     * @throws IOException if reading fails
-     */
+    /** Reads a file or folder. */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
         CorpusReader reader = new CorpusReader(options);
         if (!Files.isDirectory(path)) {
@@ -60,65 +53,27 @@ public final class CorpusReader {
         return ClassFolders.matches(path) ? reader.classFolders(path) : reader.folder(path);
     }
 
-    /**
-     * Reads a stream to its end and closes it.
-     *
-     * @param file the stream
-     * @param name its name in messages
-     * @param options how to read it
-     * @return the labelled data
-     * @throws IOException if reading fails
-     */
+    /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
     public static Corpus read(InputStream file, String name, CorpusOptions options) throws IOException {
         return new CorpusReader(options).file(name, file);
     }
 
-    /**
-     * Reads a file or folder with default options.
-     *
-     * @param path the file or folder
-     * @param columns the column names
-     * @param lenient whether to replace malformed bytes and skip malformed records
-     * @return the labelled data
-     * @throws IOException if reading fails
-     */
+    /** Reads a file or folder with the {@linkplain CorpusOptions#of default options}. */
     public static Corpus read(Path path, CsvColumns columns, boolean lenient) throws IOException {
         return read(path, CorpusOptions.of(columns, lenient));
     }
 
-    /**
-     * Reads the contents of a file with default options.
-     *
-     * @param csv the contents
-     * @param name the file's name in messages
-     * @param columns the column names
-     * @param lenient whether to replace malformed bytes and skip malformed records
-     * @return the labelled data
-     * @throws IOException if reading fails
-     */
+    /** Reads a file's contents with the {@linkplain CorpusOptions#of default options}. Messages call it {@code name}. */
     public static Corpus read(byte[] csv, String name, CsvColumns columns, boolean lenient) throws IOException {
         return read(new ByteArrayInputStream(csv), name, CorpusOptions.of(columns, lenient));
     }
 
-    /**
-     * Reads a folder of articles and its {@code labels.csv}.
-     *
-     * @param folder the folder
-     * @return the labelled articles
-     * @throws IOException if reading fails
-     */
+    /** Reads a folder of articles and its {@code labels.csv}. */
     public static Corpus readSeeds(Path folder) throws IOException {
         return new CorpusReader(CorpusOptions.of(CsvColumns.USUAL, false)).folder(folder);
     }
 
-    /**
-     * Reads a file or folder, rejecting malformed records.
-     *
-     * @param file the file or folder
-     * @param columns the column names
-     * @return the labelled data
-     * @throws IOException if reading fails
-     */
+    /** Reads a file or folder, rejecting malformed records. */
     public static Corpus readCsv(Path file, CsvColumns columns) throws IOException {
         return read(file, columns, false);
     }

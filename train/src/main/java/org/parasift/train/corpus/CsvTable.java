@@ -18,13 +18,10 @@ final class CsvTable {
     private CsvTable() {}
 
     /**
-     * Reads a file row by row.
+     * Passes each record of a file to {@code rows}, which may reject it with a {@link MalformedDataException}.
      *
-     * @param columns the names of the required columns, by field
-     * @param rows receives each record, and may reject it with a {@link MalformedDataException}
      * @return the file's SHA-256 hash
-     * @throws InputException if a column is missing or a row has the wrong number of values
-     * @throws IOException if reading fails
+     * @throws InputException if one of the {@code columns} is missing or a row has the wrong number of values
      */
     static String read(Path file, Map<Field, String> columns, Consumer<DataRecord> rows) throws IOException {
         byte[] bytes = Utf8.bytes(file);

@@ -9,16 +9,13 @@ import org.parasift.text.Article;
 import org.parasift.train.io.Site;
 
 /**
- * A labelled paragraph. A standalone text is an article of one paragraph.
+ * A labelled paragraph, with its whole article for context. A standalone text is an article of one paragraph.
  *
- * @param article the whole article, for context
  * @param paragraph the paragraph index
- * @param label the label; may be empty only if {@code sure} is {@link Sure#NO}
+ * @param label may be empty only if {@code sure} is {@link Sure#NO}
  * @param kind a finer class, or an empty string
- * @param sure how certain the label is
  * @param site the article's site, or an empty string
  * @param line the 1-based line where the row begins, or 0 if it is a whole file
- * @param metadata the other fields of the record
  */
 public record Example(
         Article article,
@@ -37,7 +34,6 @@ public record Example(
      * @param accepted whether the label is a model's suggestion that the user accepted in bulk
      */
     public record Metadata(String title, String site, boolean accepted) {
-        /** No title and no site. */
         public static final Metadata NONE = new Metadata("", "");
 
         /** Creates the metadata of a label that is not an accepted suggestion. */

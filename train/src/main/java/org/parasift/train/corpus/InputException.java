@@ -12,14 +12,7 @@ public final class InputException extends RuntimeException {
     private final String file;
     private final long line;
 
-    /**
-     * Creates an exception.
-     *
-     * @param file the file, as the user named it
-     * @param line the 1-based line, or 0 if unknown
-     * @param value what was found
-     * @param expected what was expected
-     */
+    /** Creates an exception for a file, as the user named it, and a 1-based line, or 0 if the line is unknown. */
     public InputException(String file, long line, String value, String expected) {
         this(file, line, value + " (expected " + expected + ")");
     }

@@ -16,11 +16,8 @@ import org.parasift.train.io.Field;
 import org.parasift.train.io.MalformedDataException;
 
 /**
- * Labels stored apart from their texts: a CSV file with the columns {@code article}, {@code paragraph}, {@code label},
- * {@code kind} and {@code sure}.
- *
- * @param rows the rows, in file order
- * @param hash the file's SHA-256 hash
+ * Labels stored apart from their texts: the rows, in order, and the SHA-256 hash of a CSV file with the columns {@code
+ * article}, {@code paragraph}, {@code label}, {@code kind} and {@code sure}.
  */
 public record LabelTable(List<Row> rows, String hash) {
     private static final Map<Field, String> COLUMNS = new EnumMap<>(Map.of(

@@ -23,13 +23,7 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
         return of(corpus, true);
     }
 
-    /**
-     * Groups a corpus into units.
-     *
-     * @param corpus the labelled data
-     * @param sites whether to group by site; if false, results apply only to new articles from the same sites
-     * @return the units
-     */
+    /** Groups a corpus into units. If {@code sites} is false, results apply only to new articles from the same sites. */
     public static SamplingUnits of(Corpus corpus, boolean sites) {
         int[] story = corpus.plain() ? Clusters.of(corpus.articles(), true) : Split.stories(corpus);
         Set<String> named = corpus.examples().stream().map(Example::site).collect(Collectors.toSet());

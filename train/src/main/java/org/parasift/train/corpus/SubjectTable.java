@@ -12,12 +12,7 @@ import java.util.Map;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.MalformedDataException;
 
-/**
- * Article topics: a CSV file with the columns "article" and "subject".
- *
- * @param subjects the topics by article ID, in file order
- * @param hash the file's SHA-256 hash
- */
+/** The topics by article ID, in file order, and SHA-256 hash of a CSV file with columns "article" and "subject". */
 public record SubjectTable(Map<String, String> subjects, String hash) {
     private static final Map<Field, String> COLUMNS =
             new EnumMap<>(Map.of(Field.ARTICLE, "article", Field.LABEL, "subject"));

@@ -60,12 +60,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
     public record Kappa(int paragraphs, int equal, Optional<Double> value, Scores.Interval interval) {}
 
     /**
-     * Compares two sets of labels.
+     * Compares two sets of labels, using {@code seed} for the bootstrap.
      *
-     * @param first the first set
-     * @param second the second set
-     * @param seed the random seed of the bootstrap
-     * @return the agreement
      * @throws InputException if the sets share no labelled paragraph, or a paragraph's text differs
      */
     public static Agreement of(Corpus first, Corpus second, long seed) {

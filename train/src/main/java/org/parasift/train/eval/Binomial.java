@@ -4,9 +4,7 @@ package org.parasift.train.eval;
 public final class Binomial {
     private Binomial() {}
 
-    /**
-     * Returns the probability of at most {@code hits} successes in {@code trials} trials with probability {@code p}.
-     */
+    /** Returns the probability of at most {@code hits} successes in {@code trials} trials with probability {@code p}. */
     public static double atMost(long hits, long trials, double p) {
         if (hits < 0 || trials < 0 || !(p >= 0 && p <= 1)) {
             throw new IllegalArgumentException(hits + " hits in " + trials + " trials of probability " + p);
@@ -52,14 +50,12 @@ public final class Binomial {
         return (long) Math.ceil(Math.log(1 - confidence) / Math.log(share) - 1e-9);
     }
 
-    /**
-     * Returns the two-sided p-value of McNemar's exact test, given how many rows only one model classifies correctly.
-     */
+    /** Returns the two-sided p-value of McNemar's exact test, given how many rows only one model classifies correctly. */
     public static double mcNemar(long onlyA, long onlyB) {
         return Math.min(1, 2 * atMost(Math.min(onlyA, onlyB), onlyA + onlyB, 0.5));
     }
 
-    /** The p at which at most {@code hits} hits have the probability {@code target}; it falls with p. */
+    /** Finds the p at which at most {@code hits} successes have probability {@code target}, which decreases with p. */
     private static double solve(long hits, long trials, double target) {
         double low = 0;
         double high = 1;

@@ -38,7 +38,6 @@ final class ConfusionMatrix {
         return count[truth][given];
     }
 
-    /** The total number of rows. */
     long rows() {
         long all = 0;
         for (long of : support) {

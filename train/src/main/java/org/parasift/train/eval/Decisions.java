@@ -6,23 +6,13 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 
 /**
- * Counts the decisions of a policy on rows labelled {@code spam} or one other label.
- *
- * @param dropped the number of dropped rows
- * @param droppedSpam the number of those that are spam
- * @param reviewed the number of rows marked for review
- * @param reviewedSpam the number of those that are spam
- * @param spam the total number of spam rows
- * @param rest the total number of other rows
+ * Counts the decisions of a policy on rows labelled {@code spam} or one other label: the rows dropped and marked for
+ * review, the spam rows among each, and the totals of {@code spam} and other rows ({@code rest}).
  */
 public record Decisions(long dropped, long droppedSpam, long reviewed, long reviewedSpam, long spam, long rest) {
     /**
-     * Counts the {@linkplain Prediction#decision decisions} that follow from predictions.
-     *
-     * @param labels the labels, in the order of the probabilities
-     * @param predictions the predictions
-     * @param policy the thresholds
-     * @return the counts, or empty unless the labels are the policy's drop label and one other
+     * Counts the {@linkplain Prediction#decision decisions} that follow from predictions. The result is empty unless
+     * the labels, given in the order of the probabilities, are the policy's drop label and one other.
      */
     public static Optional<Decisions> of(List<String> labels, List<Prediction> predictions, DecisionPolicy policy) {
         if (labels.size() != 2 || !labels.contains(policy.dropLabel())) {

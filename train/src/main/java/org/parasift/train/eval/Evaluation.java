@@ -44,11 +44,8 @@ public record Evaluation(
         SortedMap<String, Scores> baselines,
         Optional<Decided> decided) {
     /**
-     * The effect of a model's thresholds.
-     *
-     * @param policy the thresholds
-     * @param counts the number of rows with each decision
-     * @param scores the scores if exactly the dropped rows count as spam
+     * The effect of a model's thresholds: the rows per decision, and the scores if exactly the dropped rows count as
+     * spam.
      */
     public record Decided(DecisionPolicy policy, Decisions counts, Scores scores) {}
 
@@ -63,26 +60,19 @@ public record Evaluation(
     }
 
     /**
-     * Scores existing predictions, such as those from cross-validation.
+     * Scores existing predictions, such as those from cross-validation: one per counted row, in any order.
      *
      * @param labels all labels, sorted, in the order of the probabilities
-     * @param corpus the labelled data
-     * @param predictions one prediction per counted row, in any order
-     * @return the evaluation
      */
     public static Evaluation of(List<String> labels, Corpus corpus, List<Prediction> predictions) {
         return of(labels, corpus, predictions, List.of(), Optional.empty(), Intervals.ALL);
     }
 
     /**
-     * Scores out-of-fold predictions and the decisions that follow from them.
+     * Scores out-of-fold predictions, in any order, and the decisions that the model's {@code policy} makes from them.
      *
-     * @param labels all labels, sorted; they order the probabilities
-     * @param corpus the labelled data
-     * @param predictions the predictions, in any order
+     * @param labels all labels, sorted, in the order of the probabilities
      * @param leaked the articles that trained the model
-     * @param policy the model's thresholds
-     * @return the evaluation
      */
     public static Evaluation of(
             List<String> labels,
@@ -134,9 +124,6 @@ public record Evaluation(
     /**
      * Scores a classifier, excluding the articles that it was trained on.
      *
-     * @param classifier the classifier
-     * @param data the labelled data
-     * @return the evaluation
      * @throws InputException if a row has a label that the model does not know
      */
     public static Evaluation of(ParagraphClassifier classifier, Corpus data) {
@@ -185,13 +172,7 @@ public record Evaluation(
                 decided);
     }
 
-    /**
-     * Selects the rows to score.
-     *
-     * @param corpus the labelled data
-     * @param leaked the IDs of the articles that the model was trained on
-     * @return the counted rows of the other articles, or all counted rows if there are no others
-     */
+    /** Returns the counted rows outside the {@code leaked} training articles, or all counted rows if there are no others. */
     public static List<Example> unseen(Corpus corpus, Collection<String> leaked) {
         Set<String> copies = new HashSet<>(leaked);
         List<Example> rows = corpus.counted().stream()
@@ -217,12 +198,9 @@ public record Evaluation(
     }
 
     /**
-     * Classifies rows. Consecutive rows of an article are classified together.
+     * Returns one prediction per row, in order. Consecutive rows of an article are classified together.
      *
-     * @param classifier the classifier
      * @param labels the order of the probabilities; a label that the classifier lacks gets 0
-     * @param rows the rows
-     * @return one prediction per row, in order
      */
     public static List<Prediction> predictions(
             ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
@@ -258,12 +236,9 @@ public record Evaluation(
     }
 
     /**
-     * Prepares predictions for a search over thresholds. A verdict shows a protective rule only if the rule changed its
-     * decision, so the rows are classified again with a threshold of 0.
-     *
-     * @param model the model that made the predictions
-     * @param predictions its predictions
-     * @return the same predictions, with {@link Prediction#droppable} valid at lower thresholds too
+     * Returns a model's predictions with {@link Prediction#droppable} valid at lower thresholds too. The classifier
+     * reports a protective rule only if it changed the decision, so the rows are classified again with a threshold of
+     * 0.
      */
     public static List<Prediction> forAnyThreshold(Model model, List<Prediction> predictions) {
         List<Prediction> atZero = predictions(

@@ -31,11 +31,8 @@ final class GroupedShare {
     private final double confidence;
 
     /**
-     * Creates a bound over the groups that are not empty.
-     *
-     * @param hits the successes in each group
-     * @param rows the rows in each group
-     * @param single whether the data consists of standalone rows, which get the exact binomial bound
+     * Creates a bound from the successes and rows of each non-empty group. Standalone rows ({@code single}) get the
+     * exact binomial bound.
      */
     GroupedShare(double[] hits, double[] rows, boolean single, double confidence) {
         this.proportions = IntStream.range(0, rows.length)

@@ -41,11 +41,8 @@ public record PairedComparison(
     private static final double SIGNIFICANT = 0.05;
 
     /**
-     * The sampling units of a comparison.
-     *
-     * @param name {@code article}, {@code site} or {@code text}
-     * @param all the number of units
-     * @param differing the number of units on which the models disagree
+     * The sampling unit ({@code article}, {@code site} or {@code text}), their number, and on how many the models
+     * differ.
      */
     public record Units(String name, int all, int differing) {
         /** Returns whether the models disagree on enough units for a significant result. */
@@ -96,14 +93,9 @@ public record PairedComparison(
     }
 
     /**
-     * Compares two models' predictions for the same rows in the same order.
+     * Compares two models' predictions for the same rows in the same order, resampling {@code units}.
      *
      * @param labels all labels, sorted, in the order of the probabilities
-     * @param a the first model's predictions
-     * @param b the second model's predictions
-     * @param units the groups to resample
-     * @param seed the random seed
-     * @return the comparison
      */
     public static PairedComparison of(
             List<String> labels, List<Prediction> a, List<Prediction> b, SamplingUnits units, long seed) {

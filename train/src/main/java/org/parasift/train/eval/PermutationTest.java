@@ -20,9 +20,8 @@ final class PermutationTest {
     private PermutationTest() {}
 
     /**
-     * Returns the two-sided p-value of the observed lead.
-     *
-     * @param lead computes the lead, given whether each article is swapped (1) or not (0)
+     * Returns the two-sided p-value. {@code lead} computes the lead, given whether each article is swapped (1) or not
+     * (0).
      */
     static double probability(int articles, long seed, ToDoubleFunction<double[]> lead) {
         SplittableRandom random = new SplittableRandom(seed);

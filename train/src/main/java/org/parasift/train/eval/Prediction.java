@@ -59,11 +59,8 @@ public record Prediction(
     }
 
     /**
-     * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does.
-     *
-     * @param labels the labels, in the order of the probabilities
-     * @param policy the thresholds
-     * @return the decision
+     * Applies thresholds and rules. With the classifier's own thresholds, the result is exactly what cleaning does. The
+     * labels must be in the order of the probabilities.
      */
     public Decision decision(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());
@@ -72,11 +69,8 @@ public record Prediction(
     }
 
     /**
-     * Replaces the predicted label with the one implied by the {@link #decision}.
-     *
-     * @param labels the labels, in the order of the probabilities
-     * @param policy the thresholds
-     * @return the new prediction, or this one unless the labels are the policy's drop label and one other
+     * Returns a copy with the label that the {@link #decision} implies, or this prediction unless the labels, given in
+     * the order of the probabilities, are the policy's drop label and one other.
      */
     public Prediction decided(List<String> labels, DecisionPolicy policy) {
         int drop = labels.indexOf(policy.dropLabel());

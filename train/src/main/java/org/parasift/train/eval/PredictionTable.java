@@ -16,7 +16,7 @@ final class PredictionTable {
 
     final int rows;
 
-    /** How many articles the rows come from, or how many sampling units. */
+    /** The number of articles or sampling units. */
     final int articles;
 
     /** The number of each row's article or unit. */
@@ -33,12 +33,7 @@ final class PredictionTable {
     /** By label, then by row. */
     final double[][] probability;
 
-    /**
-     * The table of some predictions.
-     *
-     * @param labels in the order of the probabilities
-     * @throws IllegalArgumentException if a row has another label
-     */
+    /** Takes the labels in the order of the probabilities; any other label causes an {@link IllegalArgumentException}. */
     PredictionTable(List<String> labels, List<Prediction> predictions) {
         this(labels, predictions, row -> row.article().id());
     }

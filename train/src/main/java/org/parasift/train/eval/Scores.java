@@ -69,12 +69,9 @@ public record Scores(
     }
 
     /**
-     * Computes all metrics and intervals.
+     * Computes all metrics and intervals, using {@code seed} for the bootstrap.
      *
      * @param labels all labels, sorted, in the order of the probabilities
-     * @param predictions the predictions
-     * @param seed the random seed of the bootstrap
-     * @return the metrics
      * @throws IllegalArgumentException if a row has an unknown label
      */
     public static Scores of(List<String> labels, List<Prediction> predictions, long seed) {
@@ -113,12 +110,8 @@ public record Scores(
     }
 
     /**
-     * Finds the lowest drop threshold that reaches an on-topic recall on these rows.
-     *
-     * @param labels {@code spam} and one other label, sorted
-     * @param predictions the predictions
-     * @param share the on-topic recall, between 0 and 1
-     * @return the threshold, which is above 1 if nothing can be dropped
+     * Finds the lowest drop threshold that reaches an on-topic recall of {@code share} (0 to 1) on these rows; it is
+     * above 1 if nothing can be dropped. The labels must be {@code spam} and one other, sorted.
      */
     public static double thresholdKeeping(List<String> labels, List<Prediction> predictions, double share) {
         PredictionTable rows = new PredictionTable(labels, predictions);

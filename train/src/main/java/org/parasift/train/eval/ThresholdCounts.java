@@ -20,12 +20,7 @@ final class ThresholdCounts {
     final long[] restFrom;
     private long spam;
 
-    /**
-     * Counts rows.
-     *
-     * @param rows of spam and one other label
-     * @param thresholds ascending
-     */
+    /** Counts rows of spam and one other label at each of the ascending thresholds. */
     ThresholdCounts(PredictionTable rows, double[] thresholds) {
         this.rows = rows;
         this.thresholds = thresholds;
@@ -54,7 +49,6 @@ final class ThresholdCounts {
         return rows.rows - spam;
     }
 
-    /** Index of the strictest threshold. */
     int last() {
         return thresholds.length - 1;
     }

@@ -5,11 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-/**
- * Searches a grid for the threshold that labelled rows support. {@code Tuning} explains the method.
- *
- * @param seed the random seed of the cost test
- */
+/** Searches a grid for the threshold that labelled rows support; see {@code Tuning}. The seed is for the cost test. */
 record ThresholdSearch(ThresholdCounts rows, long seed) {
     /** Excludes no fold. */
     private static final int NONE = -1;
@@ -105,7 +101,7 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
                 rows.thresholds[chosen], proven >= 0, rows.precision(chosen), known.lower(), known.needed(share));
     }
 
-    /** Returns the confidence level that spends so many parts of the error rate. */
+    /** Returns the confidence level for the given number of parts of the error rate. */
     private static double confidence(int parts) {
         return 1 - parts * (1 - ThresholdCounts.CONFIDENCE) / STARTS.length;
     }

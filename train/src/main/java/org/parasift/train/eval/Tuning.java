@@ -102,12 +102,7 @@ public record Tuning(
         }
     }
 
-    /**
-     * Minimizes the cost of errors.
-     *
-     * @param fp the cost of dropping a row that is not spam
-     * @param fn the cost of keeping a spam row
-     */
+    /** Minimizes the cost of errors: {@code fp} for dropping a row that is not spam, {@code fn} for keeping a spam row. */
     public record LeastCost(double fp, double fn) implements Goal {
         public LeastCost {
             if (!(fp >= 0 && fn >= 0 && fp + fn > 0 && fp + fn < Double.POSITIVE_INFINITY)) {
@@ -134,15 +129,11 @@ public record Tuning(
     }
 
     /**
-     * Selects thresholds.
+     * Selects thresholds from predictions for rows that the model was not trained on.
      *
      * @param labels {@code spam} and one other label, in the order of the probabilities
-     * @param predictions predictions for rows that the model was not trained on
-     * @param units the independent groups of rows
-     * @param goal the target
      * @param review the review threshold, or empty for 0.5
      * @param seed the random seed of the cost test
-     * @return the thresholds and their guarantee
      * @throws IllegalArgumentException if the labels are different, or one has no rows
      */
     public static Tuning of(
@@ -177,15 +168,12 @@ public record Tuning(
     }
 
     /**
-     * Keeps a model's thresholds if its stored cross-validation by site lost at most a twentieth of what a target allows.
-     * The stored score is an estimate, so the result is never {@link #supported}.
+     * Keeps a model's thresholds if its stored cross-validation by site lost at most a twentieth of what a target
+     * allows. The stored score is an estimate, so the result is never {@link #supported}.
      *
-     * @param model the model
-     * @param predictions its predictions for labelled rows
-     * @param units the independent groups of rows
-     * @param goal the target
      * @param review the review threshold, or empty for the model's
-     * @return the thresholds, or empty if the stored scores are missing or too low, or the predictions miss the target
+     * @return the thresholds, or empty if the stored scores are missing or too low, or the model's predictions miss the
+     *     target
      */
     public static Optional<Tuning> ofModel(
             Model model, List<Prediction> predictions, SamplingUnits units, MinKept goal, Optional<Double> review) {
@@ -215,12 +203,8 @@ public record Tuning(
 
     /**
      * Selects a drop threshold for an on-topic recall, treating rows as independent. This gives no guarantee for
-     * paragraphs of articles, but it does not depend on how many articles there are.
-     *
-     * @param labels {@code spam} and one other label, in the order of the probabilities
-     * @param predictions predictions for rows that the model was not trained on
-     * @param goal the target
-     * @return the threshold
+     * paragraphs of articles, but does not depend on the number of articles. The labels and predictions are as for
+     * {@link #of}.
      */
     public static double thresholdByRow(List<String> labels, List<Prediction> predictions, MinKept goal) {
         PredictionTable table = new PredictionTable(labels, predictions);
@@ -241,11 +225,8 @@ public record Tuning(
     }
 
     /**
-     * Finds the highest target below a given one that the data supports while still dropping some spam.
-     *
-     * @param goal the target that is not supported
-     * @param tuner selects thresholds for a target
-     * @return the result for that target, in steps of 0.001; empty if there is none from 0.5 up, or for a cost goal
+     * Finds the highest target below {@code goal}, in steps of 0.001, for which {@code tuner} selects supported
+     * thresholds that still drop some spam. The result is empty if there is none from 0.5 up, or for a cost goal.
      */
     public static Optional<Tuning> bestSupported(Goal goal, Function<Goal, Tuning> tuner) {
         double asked = goal instanceof MinKept kept ? kept.share : goal instanceof MinPrecision least ? least.share : 0;

@@ -72,9 +72,8 @@ final class WeightedMetrics {
     }
 
     /**
-     * Returns the average precision of spam, or else the mean over the labels that occur.
-     *
-     * @param confusion the confusion matrix for the same weights
+     * Returns the average precision of spam, or else the mean over the labels that occur. Both arguments use the same
+     * weights.
      */
     double averagePrecision(double[] weight, ConfusionMatrix confusion) {
         if (rows.spam >= 0) {
@@ -115,18 +114,12 @@ final class WeightedMetrics {
         return all == 0 ? -1 : sum / all;
     }
 
-    /**
-     * A threshold and its spam recall.
-     *
-     * @param from the lowest probability classified as spam; above 1 if nothing is
-     * @param recall the fraction of spam found; 0 if there is no spam
-     */
+    /** The lowest probability classified as spam (above 1 if none is) and its spam recall (0 if there is no spam). */
     record Threshold(double from, double recall) {}
 
     /**
-     * Returns the lowest threshold with an on-topic recall of {@code share}.
-     *
-     * @param confusion the confusion matrix for the same weights
+     * Returns the lowest threshold with an on-topic recall of {@code share}, given the confusion matrix for {@code
+     * weight}.
      */
     Threshold keeping(double share, double[] weight, ConfusionMatrix confusion) {
         Ranking ranked = rankings.get(rows.spam);

@@ -33,11 +33,7 @@ final class CorrectionFit {
 
     record Result(FineTuning tuning, SortedMap<String, String> provenance) {}
 
-    /**
-     * Fits the correction.
-     *
-     * @param newArticles how many of the articles did not train the base model, which is overconfident on the others
-     */
+    /** Fits the correction. {@code newArticles} excludes the base model's training articles, where it is overconfident. */
     static Result of(List<TrainingRow> rows, int newArticles, Calibration calibration) {
         Calibration.Platt platt = calibration instanceof Calibration.Platt own ? own : new Calibration.Platt(1, 0);
         double release = release(newArticles);

@@ -62,18 +62,14 @@ public final class FineTuner {
     private record Source(Article article, String site, Example.Metadata metadata) {}
 
     /**
-     * Holds the base model's results for an article.
-     *
-     * @param inputs by paragraph; without paragraphs in unsupported languages
-     * @param rejected whether the topic filter drops the article
+     * The base model's inputs by paragraph, omitting unsupported languages, and whether its topic filter drops the
+     * article.
      */
     private record Extracted(Map<Integer, TrainingRow.Input> inputs, boolean rejected) {}
 
     /**
-     * Prepares to fine-tune a model.
+     * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
      *
-     * @param base the model, which may itself be fine-tuned
-     * @param seed the random seed for sampling large data sets
      * @throws IllegalArgumentException if the model is not {@linkplain #supports supported}
      */
     public FineTuner(Model base, long seed) {
@@ -88,21 +84,17 @@ public final class FineTuner {
     }
 
     /**
-     * Checks whether a model can be fine-tuned.
-     *
-     * @param model the model
-     * @return true for the built-in model, models of the news preset, and models fine-tuned from either
+     * Returns whether a model can be fine-tuned: the built-in model, one of the news preset, or one fine-tuned from
+     * either.
      */
     public static boolean supports(Model model) {
         return model.canBeFineTuned() && model.labels().get(1).equals(SPAM);
     }
 
     /**
-     * Fits a model for storage, with feature names and self-checks. Its manifest also identifies the base model's training
-     * articles, so that evaluations leave them out.
-     *
-     * @param corpus articles with the base model's labels; may be empty
-     * @return the fine-tuned model
+     * Fits a model for storage, with feature names and self-checks. Its manifest also identifies the base model's
+     * training articles, so that evaluations leave them out. The corpus must use the base model's labels, and may be
+     * empty.
      */
     public Model fit(Corpus corpus) {
         Model model = fit(corpus.counted());
@@ -127,10 +119,8 @@ public final class FineTuner {
     }
 
     /**
-     * Fits a model for scoring, such as one fold of a cross-validation.
-     *
-     * @param rows labelled paragraphs; may be empty or have only one label
-     * @return the fine-tuned model, whose manifest describes only this fit
+     * Fits a model for scoring, such as one fold of a cross-validation. Its manifest describes only this fit. The rows
+     * may be empty or have only one label.
      */
     public Model fit(List<Example> rows) {
         List<List<Example>> articles = sample(rows);
@@ -190,12 +180,7 @@ public final class FineTuner {
                 < rows.get(0).article().text().length();
     }
 
-    /**
-     * Checks whether the base model can classify the data.
-     *
-     * @param rows labelled paragraphs
-     * @return whether at least half of the articles are in a language that it supports
-     */
+    /** Returns whether at least half of the articles are in a language that the base model supports. */
     public boolean supportsLanguage(List<Example> rows) {
         List<List<Example>> articles = sample(rows);
         long supported = articles.parallelStream()

@@ -16,11 +16,9 @@ import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
 /**
- * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles, replaced
- * if a topic model trained on them finds clearly more off-topic articles in cross-validation, and otherwise disabled.
- *
- * @param model the base model with the chosen filter
- * @param description the choice and its reason
+ * Makes a model's topic filter agree with labelled articles. The filter is kept if it accepts the on-topic articles,
+ * replaced if a topic model trained on them finds clearly more off-topic articles in cross-validation, and otherwise
+ * disabled. The result is the base model with the chosen filter, and a description of the choice and its reason.
  */
 record TopicFit(Model model, String description) {
     /** The fraction of on-topic articles that a filter may drop, to allow for borderline articles. */
@@ -38,12 +36,7 @@ record TopicFit(Model model, String description) {
     /** The distance kept between the threshold and the least typical on-topic articles, as a factor of their probability. */
     private static final double MARGIN = 0.9;
 
-    /**
-     * Describes a labelled article.
-     *
-     * @param onTopic whether any paragraph is labelled on-topic
-     * @param rejected whether the base model's filter drops it
-     */
+    /** An article, whether any of its paragraphs is labelled on-topic, and whether the base model's filter drops it. */
     record Labelled(Article article, boolean onTopic, boolean rejected) {}
 
     static TopicFit of(Model base, List<Labelled> articles) {

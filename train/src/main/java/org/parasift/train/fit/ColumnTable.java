@@ -18,21 +18,12 @@ public final class ColumnTable {
     @SuppressWarnings("ArrayRecordComponent") // package-private and never compared
     record Row(float[] values, int label, float weight) {}
 
-    /**
-     * Creates an empty table.
-     *
-     * @param columns the column names
-     */
+    /** Creates an empty table with the given column names. */
     public ColumnTable(List<String> columns) {
         this(columns, Pattern.compile("(?!)"));
     }
 
-    /**
-     * Creates an empty table with hidden columns.
-     *
-     * @param columns the column names
-     * @param hiddenNames matches the whole name of each hidden column
-     */
+    /** Creates an empty table that hides the columns whose whole name matches {@code hiddenNames}. */
     public ColumnTable(List<String> columns, Pattern hiddenNames) {
         this.columns = List.copyOf(columns);
         this.hidden = IntStream.range(0, columns.size())
@@ -40,13 +31,7 @@ public final class ColumnTable {
                 .toArray();
     }
 
-    /**
-     * Adds a copy of a row.
-     *
-     * @param row the values
-     * @param second whether the label is 1
-     * @param weight the weight; a row of weight 0 is skipped
-     */
+    /** Adds a copy of a row, with label 1 if {@code second} is true. A row of weight 0 is skipped. */
     public void add(float[] row, boolean second, float weight) {
         if (!(weight >= 0)) {
             throw new IllegalArgumentException("weight " + weight);
@@ -61,11 +46,7 @@ public final class ColumnTable {
         }
     }
 
-    /**
-     * Adds all rows of another table.
-     *
-     * @param other a table with the same columns
-     */
+    /** Adds all rows of another table with the same columns. */
     public void addAll(ColumnTable other) {
         if (hidden.length == 0) {
             rows.addAll(other.rows);

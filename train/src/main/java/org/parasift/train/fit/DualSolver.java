@@ -258,8 +258,8 @@ final class DualSolver {
     }
 
     /**
-     * The {@code a} that solves {@code square * (a - before) + agreement + ln(a / (cost - a)) = 0}: Newton's method for
-     * {@code t = ln(a / (cost - a))}, held between bounds that come from {@code 0 < a < cost}.
+     * Returns the {@code a} that solves {@code square * (a - before) + agreement + ln(a / (cost - a)) = 0}, using
+     * Newton's method on {@code t = ln(a / (cost - a))} within the bounds implied by {@code 0 < a < cost}.
      */
     static double step(double before, double agreement, double square, double cost) {
         double high = square * before - agreement;

@@ -33,16 +33,9 @@ public final class ExtractedRows {
     private final FeatureMatrix counts;
 
     private final Map<TrainerSpec, Map<String, String>> provenance = new ConcurrentHashMap<>();
-
-    /** The number of each row. */
     private final IdentityHashMap<Example, Integer> numbers = new IdentityHashMap<>();
 
-    /**
-     * Extracts the features of all rows.
-     *
-     * @param examples the training rows, grouped by article, with two or more labels
-     * @param recipe the features to extract
-     */
+    /** Extracts the features of the rows, which must be grouped by article and have two or more labels. */
     public ExtractedRows(List<Example> examples, FeatureRecipe recipe) {
         this.labelRows = labelRows(examples, recipe);
         this.examples = withLabelRows(examples);
@@ -54,11 +47,8 @@ public final class ExtractedRows {
     }
 
     /**
-     * Returns whether {@link #fit} supports a trainer. This is true of all built-in solvers, and of Tribuo's linear SGD,
-     * LibLinear, naive Bayes and XGBoost tree trainers.
-     *
-     * @param trainer the trainer
-     * @return whether its models can be exported to a {@link Model}
+     * Returns whether {@link #fit} can export a trainer's models to a {@link Model}. This is true of all built-in
+     * solvers, and of Tribuo's linear SGD, LibLinear, naive Bayes and XGBoost tree trainers.
      */
     public static boolean canExport(TrainerSpec trainer) {
         return !(trainer instanceof TrainerSpec.Configured configured)
@@ -71,14 +61,7 @@ public final class ExtractedRows {
         return recipe;
     }
 
-    /**
-     * Trains a model on all rows.
-     *
-     * @param trainer the trainer and its settings
-     * @param seed the random seed
-     * @return the model
-     * @throws ParityException if the exported model does not reproduce the trained model's probabilities
-     */
+    /** Trains on all rows. Throws {@link ParityException} if the export does not reproduce the trained probabilities. */
     public Model fit(TrainerSpec trainer, long seed) {
         Optional<BoostedTrainer.Trained> trees = boosted(examples, trainer);
         if (trees.isPresent()) {
@@ -94,14 +77,7 @@ public final class ExtractedRows {
         return model;
     }
 
-    /**
-     * Trains a model on a subset of the rows.
-     *
-     * @param part instances passed to the constructor, grouped by article, with two or more labels
-     * @param trainer the trainer and its settings
-     * @param seed the random seed
-     * @return the model
-     */
+    /** Trains on some of the instances passed to the constructor, grouped by article and with two or more labels. */
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
         List<Example> subset = withLabelRows(part);
         Optional<BoostedTrainer.Trained> trees = boosted(subset, trainer);
@@ -144,20 +120,16 @@ public final class ExtractedRows {
     }
 
     /**
-     * Returns manifest entries for the latest model that a trainer trained on all rows; see {@link Provenances#of}.
-     *
-     * @param trainer the trainer passed to {@link #fit(TrainerSpec, long)}
-     * @return the entries, or an empty map if there is no such model
+     * Returns the {@linkplain Provenances#of manifest entries} of the latest model that {@link #fit(TrainerSpec, long)}
+     * trained with this trainer, or an empty map if there is none.
      */
     public Map<String, String> provenance(TrainerSpec trainer) {
         return Collections.unmodifiableMap(provenance.getOrDefault(trainer, Map.of()));
     }
 
     /**
-     * Finds the names of a model's highest-weighted features; see {@link StrongestFeatures}.
-     *
-     * @param model a model trained on these rows
-     * @return the names by feature key
+     * Returns, by key, the names of the {@linkplain StrongestFeatures highest-weighted features} of a model of these
+     * rows.
      */
     public Map<Long, String> names(Model model) {
         Set<Long> strongest = StrongestFeatures.keys(model);

@@ -5,9 +5,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The features and labels of all training rows: a sparse matrix, row by row. Row {@code r} has the entries from
- * {@code start[r]} to {@code start[r + 1]}. Columns are the keys of the features in unsigned order. Made by
- * {@link MatrixExtractor}; not changed afterwards.
+ * The features and labels of all training rows, as a row-major sparse matrix. Row {@code r} has the entries from {@code
+ * start[r]} to {@code start[r + 1]}. Columns are feature keys in unsigned order. Built by {@link MatrixExtractor} and
+ * not modified afterwards.
  */
 final class FeatureMatrix {
     /** The minimum number of rows in a parallel task. */
@@ -172,11 +172,7 @@ final class FeatureMatrix {
                 .toArray();
     }
 
-    /**
-     * Splits the rows at article boundaries for parallel work. Returns the start of each part and the end of the last.
-     *
-     * @param group the first row of each row's article
-     */
+    /** Splits rows at article boundaries (see {@link #group}) for parallel work. Returns each part's start, then the end. */
     static int[] parts(int[] group) {
         int[] bounds = new int[group.length / PART + 2];
         int count = 1;

@@ -29,13 +29,8 @@ public final class Fitter {
     private Fitter() {}
 
     /**
-     * Trains a model.
+     * Trains a model on rows that are grouped by article and have two or more labels.
      *
-     * @param examples the training rows, grouped by article, with two or more labels
-     * @param recipe the features to extract
-     * @param trainer the trainer and its settings
-     * @param seed the random seed
-     * @return the model
      * @throws ParityException if the exported model does not reproduce the trained model's probabilities
      */
     public static Model fit(List<Example> examples, FeatureRecipe recipe, TrainerSpec trainer, long seed) {

@@ -14,13 +14,7 @@ import org.parasift.classify.Calibration;
 public final class IsotonicRegression {
     private IsotonicRegression() {}
 
-    /**
-     * Fits a calibration curve.
-     *
-     * @param probability the predicted probability of each row, in [0, 1]; at least one row
-     * @param truth whether each row has the label
-     * @return the calibration
-     */
+    /** Fits a curve to one or more rows, given each row's predicted probability in [0, 1] and whether it has the label. */
     public static Calibration.Isotonic fit(double[] probability, boolean[] truth) {
         double[] all = Arrays.stream(probability).sorted().toArray();
         double[] positive = IntStream.range(0, truth.length)

@@ -16,12 +16,7 @@ public final class KeyNumbers {
         return size;
     }
 
-    /**
-     * Returns the number of a key, assigning the next one if the key is new.
-     *
-     * @param key the feature key
-     * @return its number
-     */
+    /** Returns the number of a feature key, assigning the next one if the key is new. */
     public int number(long key) {
         int slot = slot(key);
         if (slots[slot] == 0) {

@@ -20,11 +20,7 @@ import org.parasift.train.corpus.Example;
 final class MatrixExtractor {
     private MatrixExtractor() {}
 
-    /**
-     * The result of extraction.
-     *
-     * @param idf learned from the rows, if the recipe uses IDF
-     */
+    /** The extracted rows, and the IDF learned from them if the recipe uses it. */
     record Extracted(FeatureMatrix rows, Optional<Idf> idf) {}
 
     /** Extracts the features before any weighting that is learned from all rows. */
@@ -34,11 +30,7 @@ final class MatrixExtractor {
         return extract(examples, labels, counts.compile());
     }
 
-    /**
-     * Applies the recipe's weighting.
-     *
-     * @param examples the rows of the counts, which are not modified
-     */
+    /** Applies the recipe's weighting to the counts of {@code examples}, without modifying the counts. */
     static Extracted weigh(List<Example> examples, FeatureMatrix counts, FeatureRecipe recipe) {
         if (!recipe.weighting().idf()) {
             return new Extracted(counts, Optional.empty());

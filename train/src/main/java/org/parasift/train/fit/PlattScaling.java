@@ -11,11 +11,8 @@ public final class PlattScaling {
     private PlattScaling() {}
 
     /**
-     * Finds the maximum-likelihood slope and intercept.
+     * Finds the maximum-likelihood slope and intercept, given each row's finite score (such as its log-odds) and label.
      *
-     * @param margin a finite score for each row, such as its log-odds
-     * @param truth whether each row has the label
-     * @return the calibration
      * @throws IllegalArgumentException if higher scores do not make the label more likely
      */
     public static Calibration.Platt fit(double[] margin, boolean[] truth) {

@@ -19,11 +19,9 @@ public final class Provenances {
     private Provenances() {}
 
     /**
-     * Returns the Tribuo version, the model class, the size of the data set, and the trainer's class and settings. Training
-     * time, platform and directories are omitted, so the entries are the same on every machine.
-     *
-     * @param model a trained model
-     * @return a new map with keys such as {@code provenance.trainer.optimiser.epsilon}
+     * Returns a new map with the Tribuo version, the model class, the size of the data set, and the trainer's class and
+     * settings, under keys such as {@code provenance.trainer.optimiser.epsilon}. Training time, platform and
+     * directories are omitted, so the entries are the same on every machine.
      */
     public static SortedMap<String, String> of(Model<?> model) {
         ModelProvenance provenance = model.getProvenance();

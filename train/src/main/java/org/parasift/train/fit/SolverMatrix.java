@@ -4,10 +4,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link FeatureMatrix} in a form that is faster to solve; nothing is approximated. <em>Shared</em> columns, which several rows
- * have, are sorted by frequency, so that the weights used most stay in the processor's cache. Of the other columns, each of which
- * has an entry in one row only (half of all columns of a text corpus and more), those with the same row and value always get the
- * same weight: they form a <em>group</em>, stored as a value and a count.
+ * A lossless form of a {@link FeatureMatrix} that is faster to solve. <em>Shared</em> columns, which occur in several
+ * rows, are sorted by frequency so that the most used weights stay in the processor's cache. The other columns, at
+ * least half of those in a text corpus, occur in one row each. Those with the same row and value always get the same
+ * weight, so they form a <em>group</em>, stored as a value and a count.
  */
 final class SolverMatrix {
     /** A value is compared with this many of the row's latest groups before it starts a new one. */
@@ -112,7 +112,6 @@ final class SolverMatrix {
         return frequency > 1 ? most - frequency : most - 1 + frequency;
     }
 
-    /** The weight of a row's loss in training. */
     double weight(int row) {
         return weight == null ? 1 : weight[row];
     }

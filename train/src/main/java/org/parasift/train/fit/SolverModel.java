@@ -153,10 +153,6 @@ public final class SolverModel extends Model<Label> {
     /**
      * Restores a serialized model. Tribuo calls this method from {@link Model#deserialize}.
      *
-     * @param version the version of the message
-     * @param className the name of this class
-     * @param message the serialized model
-     * @return the model
      * @throws InvalidProtocolBufferException if the message is malformed
      */
     public static SolverModel deserializeFromProto(int version, String className, Any message)

@@ -34,13 +34,7 @@ public final class SolverTrainer implements Trainer<Label> {
     /** Creates a trainer for logistic regression with the default settings. */
     public SolverTrainer() {}
 
-    /**
-     * Creates a trainer.
-     *
-     * @param solver the solver and its settings
-     * @param seed the random seed
-     * @throws IllegalArgumentException if {@code solver} is a {@link TrainerSpec.Configured}
-     */
+    /** Creates a trainer. Throws {@link IllegalArgumentException} if {@code solver} is a {@link TrainerSpec.Configured}. */
     public SolverTrainer(TrainerSpec solver, long seed) {
         this.solver = solver.toString();
         this.seed = seed;

@@ -30,11 +30,8 @@ public final class StrongestFeatures {
     private StrongestFeatures() {}
 
     /**
-     * Finds the names of the 100 highest-weighted features of each label.
+     * Returns, by key, the names of each label's 100 highest-weighted features in a linear model trained on the rows.
      *
-     * @param model a linear model
-     * @param examples the rows that it was trained on
-     * @return the names by feature key
      * @throws FeatureCollisionException if two names in the rows have the same key
      */
     public static Map<Long, String> names(Model model, List<Example> examples) {

@@ -25,13 +25,8 @@ public final class TextScoreFitter {
     private final boolean byRarity;
 
     /**
-     * Extracts the features of all rows.
-     *
-     * @param name the name of the score
-     * @param labels the two labels; a positive score favours the second
-     * @param examples the rows, grouped by article
-     * @param weight the weight of each row
-     * @param extractor the extractor of the sparse features
+     * Extracts the sparse features of weighted rows, grouped by article, for the score called {@code name}. A positive
+     * score favours the second of the two labels.
      */
     public TextScoreFitter(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
@@ -72,11 +67,8 @@ public final class TextScoreFitter {
     }
 
     /**
-     * Trains the score on a subset of the rows.
+     * Trains the score on the rows with the {@code chosen} indexes.
      *
-     * @param chosen the indexes of the rows
-     * @param seed the random seed
-     * @return the trained score
      * @throws TooFewRowsException if the rows have only one label
      * @throws IllegalStateException if the solver does not converge
      */
@@ -118,12 +110,7 @@ public final class TextScoreFitter {
         }
     }
 
-    /**
-     * Combines scores into one weight table, omitting features whose weights are all zero.
-     *
-     * @param scores the trained scores
-     * @return the combined scorer
-     */
+    /** Combines trained scores into one weight table, omitting features whose weights are all zero. */
     public static TextScores together(List<Score> scores) {
         KeyNumbers weighty = new KeyNumbers();
         for (Score score : scores) {

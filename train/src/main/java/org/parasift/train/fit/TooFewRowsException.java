@@ -4,11 +4,7 @@ package org.parasift.train.fit;
 public final class TooFewRowsException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message what was found and what is required
-     */
+    /** Creates an exception whose message says what was found and what is required. */
     public TooFewRowsException(String message) {
         super(message);
     }

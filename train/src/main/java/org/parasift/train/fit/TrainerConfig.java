@@ -41,10 +41,8 @@ public final class TrainerConfig {
     }
 
     /**
-     * Reads and checks a configuration.
+     * Reads and checks an {@code .xml} or {@code .json} file, which is read again for each call of {@link #train}.
      *
-     * @param file a file ending in {@code .xml} or {@code .json}; it is read again for each call of {@link #train}
-     * @return the configuration
      * @throws InputException if the file is missing or malformed, or does not describe exactly one trainer
      */
     public static TrainerConfig read(Path file) {
@@ -130,8 +128,6 @@ public final class TrainerConfig {
     /**
      * Trains a model with a new instance of the trainer, so the result does not depend on earlier calls.
      *
-     * @param dataset the training data
-     * @return the trained model
      * @throws InputException if the trainer rejects the data or its settings
      */
     public Model<Label> train(Dataset<Label> dataset) {

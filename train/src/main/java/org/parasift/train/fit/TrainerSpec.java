@@ -45,11 +45,8 @@ public sealed interface TrainerSpec {
      * @param balanced whether to weight rows in inverse proportion to the frequency of their label
      */
     record LibLinear(Loss loss, double cost, double eps, boolean balanced) implements TrainerSpec {
-        /** The loss function. */
         public enum Loss {
-            /** Logistic loss. */
             LOGISTIC,
-            /** Squared hinge loss. */
             SVM
         }
 
@@ -65,11 +62,7 @@ public sealed interface TrainerSpec {
         }
     }
 
-    /**
-     * Multinomial naive Bayes with uniform priors.
-     *
-     * @param alpha the additive smoothing constant, positive
-     */
+    /** Multinomial naive Bayes with uniform priors and a positive additive smoothing constant {@code alpha}. */
     record NaiveBayes(double alpha) implements TrainerSpec {
         public NaiveBayes {
             require(alpha > 0 && Double.isFinite(alpha), "alpha", alpha, "a positive number");
@@ -81,12 +74,7 @@ public sealed interface TrainerSpec {
         }
     }
 
-    /**
-     * A Tribuo trainer from a configuration file. It uses the seed in that file, and {@link #parse} cannot read its
-     * {@code toString}.
-     *
-     * @param config the configuration
-     */
+    /** A Tribuo trainer from a configuration file, whose seed it uses. {@link #parse} cannot read its {@code toString}. */
     record Configured(TrainerConfig config) implements TrainerSpec {
         @Override
         public String toString() {
@@ -95,10 +83,8 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * Parses a solver and its settings.
+     * Parses a solver and its settings, such as {@code liblinear(loss=svm,cost=0.3)}.
      *
-     * @param text a description such as {@code liblinear(loss=svm,cost=0.3)}
-     * @return the trainer
      * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static TrainerSpec parse(String text) {
@@ -129,10 +115,9 @@ public sealed interface TrainerSpec {
     }
 
     /**
-     * Parses a grid of settings, in which alternative values are separated by vertical bars.
+     * Parses a grid such as {@code liblinear(loss=svm,cost=0.3|1)} into all combinations, the last setting varying
+     * fastest.
      *
-     * @param text a description such as {@code liblinear(loss=svm,cost=0.3|1)}
-     * @return all combinations, with the last setting varying fastest
      * @throws IllegalArgumentException if the name, a setting or a value is invalid
      */
     static List<TrainerSpec> parseAll(String text) {

@@ -33,12 +33,8 @@ public final class TreeFitter {
     private TreeFitter() {}
 
     /**
-     * Trains a binary classifier.
+     * Trains a binary classifier: trees with one output, the log-odds of label 1.
      *
-     * @param table the training rows
-     * @param spec the hyperparameters
-     * @param seed the random seed
-     * @return trees with one output, the log-odds of label 1
      * @throws TooFewRowsException if all rows have the same label
      * @throws UncheckedIOException if XGBoost's native library cannot be loaded
      * @throws ParityException if the exported trees score differently from the trained ones

@@ -21,33 +21,23 @@ public final class TwoClassRegression {
     private final List<Row> rows = new ArrayList<>();
     private final int columns;
 
-    /**
-     * Creates an empty problem.
-     *
-     * @param columns the number of features
-     */
+    /** Creates an empty problem with the given number of features. */
     public TwoClassRegression(int columns) {
         this.columns = columns;
     }
 
     /**
-     * Adds a row. The arrays are not copied.
-     *
-     * @param columns the distinct features of the row
-     * @param values one value per feature
-     * @param positive the label
-     * @param weight the factor of the row's loss
+     * Adds a row of distinct features and their values, with its loss scaled by {@code weight}. The arrays are not
+     * copied.
      */
     public void add(int[] columns, float[] values, boolean positive, double weight) {
         rows.add(new Row(columns, values, positive, (float) weight));
     }
 
     /**
-     * Solves the problem.
+     * Returns one weight per feature; a row's dot product with them is its log-odds of being positive.
      *
      * @param cost the inverse regularization strength, LibLinear's C
-     * @param seed the random seed
-     * @return one weight per feature; a row's dot product with them is its log-odds of being positive
      */
     public double[] fit(double cost, long seed) {
         TrainerSpec spec =

@@ -34,11 +34,7 @@ public final class WordTokenizer implements Tokenizer {
     /** Creates a tokenizer without tailorings. */
     public WordTokenizer() {}
 
-    /**
-     * Creates a tokenizer with tailorings.
-     *
-     * @param tailorings the changes to the standard rules
-     */
+    /** Creates a tokenizer with the given changes to the standard rules. */
     public WordTokenizer(Set<Tailoring> tailorings) {
         this.tailorings.addAll(tailorings);
         postConfig();

@@ -49,8 +49,6 @@ public final class CorpusDataSource implements DataSource<Label> {
     /**
      * Creates a source for all rows of a corpus, except those marked as unsure.
      *
-     * @param corpus the labelled data
-     * @param recipe the features to extract
      * @throws IllegalArgumentException if the recipe needs IDF weights or other learned knowledge
      */
     public CorpusDataSource(Corpus corpus, FeatureRecipe recipe) {
@@ -58,11 +56,9 @@ public final class CorpusDataSource implements DataSource<Label> {
     }
 
     /**
-     * Creates a source for some rows of a corpus, such as a fold of a {@link org.parasift.train.corpus.Split}.
+     * Creates a source for some rows, such as a fold of a {@link org.parasift.train.corpus.Split}, skipping unsure
+     * ones.
      *
-     * @param corpus the labelled data
-     * @param rows the rows to use; those marked as unsure are skipped
-     * @param recipe the features to extract
      * @throws IllegalArgumentException if the recipe needs IDF weights or other learned knowledge
      */
     public CorpusDataSource(Corpus corpus, List<org.parasift.train.corpus.Example> rows, FeatureRecipe recipe) {
@@ -73,11 +69,8 @@ public final class CorpusDataSource implements DataSource<Label> {
     }
 
     /**
-     * Reads labelled data with the default column names and the {@linkplain #defaultRecipe default recipe}.
+     * Reads any data that {@code parasift train} accepts, with the default column names and {@link #defaultRecipe}.
      *
-     * @param data a file or folder that {@code parasift train} accepts
-     * @return the source
-     * @throws IOException if reading fails
      * @throws org.parasift.train.corpus.InputException if the data is malformed
      */
     public static CorpusDataSource read(Path data) throws IOException {
@@ -85,21 +78,15 @@ public final class CorpusDataSource implements DataSource<Label> {
         return new CorpusDataSource(corpus, defaultRecipe(corpus));
     }
 
-    /**
-     * Returns {@link FeatureRecipe#articles()} for articles, and words and word pairs for plain texts.
-     *
-     * @param corpus the labelled data
-     * @return a recipe without IDF weights
-     */
+    /** Returns {@link FeatureRecipe#articles()} for articles, and words and word pairs for plain texts; neither uses IDF. */
     public static FeatureRecipe defaultRecipe(Corpus corpus) {
         return corpus.plain() ? FeatureRecipe.texts().with(Weighting.SUBLINEAR_L2) : FeatureRecipe.articles();
     }
 
     /**
-     * Returns the recipe recorded in a model's provenance.
+     * Returns the recipe in the provenance of a model trained on a source of this class or saved by {@code parasift
+     * train}.
      *
-     * @param model a model trained on a source of this class, or saved by {@code parasift train}
-     * @return the recipe
      * @throws IllegalArgumentException if the model was trained on other data
      */
     public static FeatureRecipe recipeOf(Model<?> model) {
@@ -120,13 +107,7 @@ public final class CorpusDataSource implements DataSource<Label> {
                 : Optional.empty();
     }
 
-    /**
-     * Creates unlabelled examples for prediction.
-     *
-     * @param article the article to classify
-     * @param recipe the recipe that the model was trained with; see {@link #recipeOf}
-     * @return one example for each paragraph, in order
-     */
+    /** Returns one unlabelled example per paragraph, in order. Use the model's own recipe; see {@link #recipeOf}. */
     public static List<Example<Label>> examples(Article article, FeatureRecipe recipe) {
         FeatureExtractor extractor = NamedFeatures.compile(recipe);
         Page page = new Page();

@@ -37,11 +37,8 @@ public final class NgramPipeline implements TextPipeline {
     public NgramPipeline() {}
 
     /**
-     * Creates a pipeline.
-     *
-     * @param maxOrder the number of words in the longest n-gram
-     * @param tf how counts become values
-     * @param normalize whether to scale the values of each text to unit length
+     * Creates a pipeline for n-grams of up to {@code maxOrder} words. {@code tf} converts counts to values, and {@code
+     * normalize} scales the values of each text to unit length.
      */
     public NgramPipeline(int maxOrder, Weighting.Tf tf, boolean normalize) {
         this.maxOrder = maxOrder;
