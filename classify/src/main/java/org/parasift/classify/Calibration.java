@@ -51,7 +51,7 @@ public sealed interface Calibration {
 
         @Override
         public void apply(double[] probabilities) {
-            // as they are
+            // unchanged
         }
 
         @Override

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The section {@code CALI}. */
+/** Reads and writes the {@code CALI} section of a model file. */
 final class CalibrationSection {
     private static final int NONE = 0;
     private static final int PLATT = 1;

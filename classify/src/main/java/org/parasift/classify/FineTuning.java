@@ -86,8 +86,8 @@ public final class FineTuning {
         return bits < Long.SIZE ? sum.compact(Integer.MAX_VALUE) : sum;
     }
 
-    FineTuning compact(int mostFeatures) {
-        return new FineTuning(scale, WeightChanges.compact(weights, mostFeatures), dense);
+    FineTuning compact(int maxFeatures) {
+        return new FineTuning(scale, WeightChanges.compact(weights, maxFeatures), dense);
     }
 
     /** Returns the pipeline stage that applies this correction. It changes all spam scores by the same amount. */

@@ -14,34 +14,26 @@ import org.parasift.features.KeyTable;
 import org.parasift.features.Page;
 
 /**
- * A linear model in flat tables: one row of weights for each key. Of two labels only the difference is kept, one column
- * in favour of the second. Immutable and thread-safe.
+ * Stores a linear model as one row of weights per key. A two-label model usually keeps only the difference, as one
+ * column for the second label. Immutable and thread-safe.
  */
 final class LinearWeights implements Scorer {
     private final double[] bias;
     private final long[] keys;
-    /** Row by row; before the first a row of zeros, for features that have none. */
+    /** Row-major, with a leading row of zeros for unknown features. */
     private final float[] weights;
 
     private final Quantization quantization;
     private final KeyTable table;
-    /** The weights that stand in the table; null if there are none. */
+    /** The copy of the weights inside the table, or null if there is none. */
     private final @Nullable InlineWeights inline;
 
-    /**
-     * @param bias for each column
-     * @param keys ascending without sign, each once
-     * @param weights row by row, a column for each bias
-     */
+    /** Takes one bias per column, distinct keys in ascending unsigned order, and row-major weights. */
     LinearWeights(double[] bias, long[] keys, float[] weights, Quantization quantization) {
         this(bias, keys, weights, InlineWeights.bytes(weights, quantization), quantization);
     }
 
-    /**
-     * The same of weights that are known as bytes, too.
-     *
-     * @param bytes what the scales of the columns are multiplied with to give the weights; null if there are none
-     */
+    /** Also takes the quantized weights, before scaling, or null if they are not available. */
     LinearWeights(double[] bias, long[] keys, float[] weights, byte @Nullable [] bytes, Quantization quantization) {
         requireValid(bias, keys, weights, 0);
         this.bias = bias.clone();
@@ -78,12 +70,7 @@ final class LinearWeights implements Scorer {
         this.table = table;
     }
 
-    /**
-     * Sorts rows by key.
-     *
-     * @param keys each once, in any order
-     * @param weights feature by feature, a column for each bias
-     */
+    /** Creates a model from distinct keys in any order and row-major weights with one column per bias. */
     static LinearWeights sorted(double[] bias, long[] keys, double[] weights) {
         int columns = bias.length;
         if (weights.length != (long) keys.length * columns) {
@@ -109,12 +96,12 @@ final class LinearWeights implements Scorer {
         return new LinearWeights(bias, sortedKeys, padded);
     }
 
-    /** The same weights with the table of these idf weights if they are of the same keys: one look-up serves both. */
+    /** Returns a copy that uses the idf's table if it has the same keys, so that one lookup serves both. */
     LinearWeights sharing(Idf idf) {
         return hasKeysOf(idf) ? new LinearWeights(this, idf.table()) : this;
     }
 
-    /** Whether these idf weights are of the same keys, row by row. */
+    /** Tests whether the idf has the same keys in the same rows. */
     boolean hasKeysOf(Idf idf) {
         boolean same = idf.size() == keys.length && idf.steps().keyBits() == quantization.keyBits();
         for (int i = 0; i < keys.length && same; i++) {
@@ -128,7 +115,7 @@ final class LinearWeights implements Scorer {
         return bias.length;
     }
 
-    /** A copy of the biases. */
+    /** Returns a copy of the biases. */
     double[] biases() {
         return bias.clone();
     }
@@ -145,12 +132,11 @@ final class LinearWeights implements Scorer {
         return weights[(row + 1) * bias.length + column];
     }
 
-    /** Whether a feature has a row. */
     boolean has(long key) {
         return table.row(key) >= 0;
     }
 
-    /** The weight of a feature, 0 if it has none. */
+    /** Returns the weight of a feature, or 0 if it is unknown. */
     float weightOf(long key, int column) {
         return weight(table.row(key), column);
     }
@@ -159,7 +145,6 @@ final class LinearWeights implements Scorer {
         return quantization;
     }
 
-    /** Where a feature's row is found. */
     KeyTable table() {
         return table;
     }
@@ -170,7 +155,7 @@ final class LinearWeights implements Scorer {
         score(scratch.vector(), into);
     }
 
-    /** Whether a feature of a vector has a row. */
+    /** Tests whether the model knows any feature of a vector. */
     boolean knowsAny(FeatureVector vector) {
         vector.find(table);
         for (int i = 0; i < vector.size(); i++) {
@@ -198,7 +183,7 @@ final class LinearWeights implements Scorer {
         return reasons;
     }
 
-    /** Writes the scores of a vector: for each column the bias, then feature by feature value times weight. */
+    /** Writes each column's score: its bias plus the sum of value times weight, in feature order. */
     void score(FeatureVector vector, double[] into) {
         vector.find(table);
         if (inline != null) {
@@ -229,7 +214,7 @@ final class LinearWeights implements Scorer {
         return score;
     }
 
-    /** Two columns side by side, as {@link #scoreFour}. */
+    /** Scores two columns at once, like {@link #scoreFour}. */
     private void scoreTwo(FeatureVector vector, int column, double[] into) {
         double a = bias[column];
         double b = bias[column + 1];
@@ -245,7 +230,7 @@ final class LinearWeights implements Scorer {
         into[column + 1] = b;
     }
 
-    /** Four columns side by side: the sums stay in registers, and one alone would wait for each addition. */
+    /** Scores four columns at once. The sums stay in registers, and their additions overlap. */
     private void scoreFour(FeatureVector vector, int column, double[] into) {
         double a = bias[column];
         double b = bias[column + 1];

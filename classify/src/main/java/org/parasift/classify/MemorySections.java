@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.parasift.features.Lexicon;
 import org.parasift.features.LineMemory;
 
-/** What families have learned of words and lines: the sections {@code LEXI} and {@code LINE}. */
+/** Reads and writes the {@code LEXI} and {@code LINE} sections, which hold the lexicon and the line memory. */
 final class MemorySections {
     private MemorySections() {}
 

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Reads the bytes of a model file. Every size is checked against what is left before anything is allocated. */
+/** Reads the bytes of a model file. Every size is checked against the remaining bytes before allocation. */
 final class ModelReader {
     private final ByteBuffer bytes;
 
@@ -26,7 +26,7 @@ final class ModelReader {
         return bytes.hasRemaining();
     }
 
-    /** A reader of the next bytes alone. */
+    /** Consumes the next bytes and returns a reader limited to them. */
     ModelReader slice(int size, String what) {
         need(size, 1, what);
         ByteBuffer slice = bytes.slice(bytes.position(), size);
@@ -44,7 +44,7 @@ final class ModelReader {
         return bytes.getInt();
     }
 
-    /** Numbers in as few bytes as each needs, seven bits a byte, the low ones first. */
+    /** Reads varints: seven bits per byte, low bits first. */
     long[] readVarints(int count, String what) {
         need(count, 1, what);
         long[] read = new long[count];
@@ -75,10 +75,10 @@ final class ModelReader {
         return bytes.getDouble();
     }
 
-    /** A number of things that take at least {@code least} bytes each, which must still be there. */
-    int readCount(long least, String what) {
+    /** Reads a count and checks that enough bytes remain for that many items of at minSize {@code minSize} bytes. */
+    int readCount(long minSize, String what) {
         int count = readInt(what);
-        need(count, Math.max(1, least), what);
+        need(count, Math.max(1, minSize), what);
         return count;
     }
 
@@ -124,7 +124,7 @@ final class ModelReader {
     String readText(String what) {
         int size = readCount(1, what);
         String text = new String(bytes.array(), bytes.arrayOffset() + bytes.position(), size, StandardCharsets.UTF_8);
-        if (text.indexOf('\uFFFD') >= 0) { // which may stand for malformed bytes
+        if (text.indexOf('\uFFFD') >= 0) { // may have replaced malformed bytes
             try {
                 StandardCharsets.UTF_8.newDecoder().decode(bytes.slice(bytes.position(), size));
             } catch (CharacterCodingException e) {
@@ -140,7 +140,7 @@ final class ModelReader {
         return IntStream.range(0, count).mapToObj(i -> readText(what)).toList();
     }
 
-    /** A number below {@code choices}. */
+    /** Reads a byte and checks that it is below {@code choices}. */
     int readChoice(int choices, String what) {
         int choice = readByte(what);
         if (choice >= choices) {

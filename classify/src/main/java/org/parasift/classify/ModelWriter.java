@@ -25,7 +25,7 @@ final class ModelWriter extends DataOutputStream {
         }
     }
 
-    /** Writes a number in as few bytes as it needs, seven bits each, the low ones first. */
+    /** Writes a varint: seven bits per byte, low bits first. */
     void writeVarint(long number) throws IOException {
         long left = number;
         while (left >>> 7 != 0) {

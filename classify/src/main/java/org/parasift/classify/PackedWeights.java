@@ -3,33 +3,31 @@ package org.parasift.classify;
 import java.util.Arrays;
 
 /**
- * Weights of 8 bits in fewer: most are small, many 0. Rice's code (Rice and Plaunt, Adaptive variable-length coding, 1971)
- * with a width for each column: a weight w becomes the number 2w, or -2w - 1 if negative; its low {@code width} bits are
- * written after as many ones as the rest says, and a zero. On 20 Newsgroups (20 labels, 200,000 features) a weight takes 2.3
- * bits in place of 8.
+ * Compresses 8-bit weights, most of which are small or 0, with a Rice code (Rice and Plaunt, Adaptive variable-length
+ * coding, 1971). Each column has its own width. A weight w is mapped to 2w, or to -2w - 1 if negative. Its high bits
+ * are written in unary, as ones followed by a zero, and then its low {@code width} bits. On 20 Newsgroups (20 labels,
+ * 200,000 features) a weight takes 2.3 bits instead of 8.
  */
 final class PackedWeights {
-    private static final int WIDEST = 7;
+    private static final int MAX_WIDTH = 7;
 
     private PackedWeights() {}
 
     /**
-     * Packs weights: a byte for each column with its width, then all weights, row by row, the high bit of each byte first,
-     * zeros at the end.
-     *
-     * @param weights row by row
+     * Compresses row-major weights. The result has one byte per column for its width, followed by the codes, most
+     * significant bit first and padded with zeros.
      */
     static byte[] pack(byte[] weights, int columns) {
-        long[][] bits = new long[columns][WIDEST + 1];
+        long[][] bits = new long[columns][MAX_WIDTH + 1];
         for (int i = 0; i < weights.length; i++) {
-            for (int width = 0; width <= WIDEST; width++) {
-                bits[i % columns][width] += (folded(weights[i]) >> width) + 1 + width;
+            for (int width = 0; width <= MAX_WIDTH; width++) {
+                bits[i % columns][width] += (zigzag(weights[i]) >> width) + 1 + width;
             }
         }
         byte[] widths = new byte[columns];
         long all = 0;
         for (int c = 0; c < columns; c++) {
-            for (int width = 1; width <= WIDEST; width++) {
+            for (int width = 1; width <= MAX_WIDTH; width++) {
                 widths[c] = bits[c][width] < bits[c][widths[c]] ? (byte) width : widths[c];
             }
             all += bits[c][widths[c]];
@@ -38,7 +36,7 @@ final class PackedWeights {
         long at = 8L * columns;
         for (int i = 0; i < weights.length; i++) {
             int width = widths[i % columns];
-            int number = folded(weights[i]);
+            int number = zigzag(weights[i]);
             for (int ones = number >> width; ones > 0; ones--) {
                 set(packed, at++);
             }
@@ -53,9 +51,9 @@ final class PackedWeights {
     }
 
     /**
-     * Unpacks {@code count} weights. Each takes a bit or more, so {@code count} is checked before there is room for it.
+     * Decompresses weights. Each takes at least one bit, so {@code count} is validated before allocation.
      *
-     * @throws ModelFormatException if the bytes are not what {@link #pack} gives for so many weights
+     * @throws ModelFormatException if the bytes do not encode exactly {@code count} weights
      */
     static byte[] unpack(byte[] packed, long count, int columns) {
         long end = 8L * packed.length;
@@ -65,9 +63,9 @@ final class PackedWeights {
                     + " bytes for " + columns + " columns");
         }
         for (int c = 0; c < columns; c++) {
-            if (packed[c] < 0 || packed[c] > WIDEST) {
+            if (packed[c] < 0 || packed[c] > MAX_WIDTH) {
                 throw new ModelFormatException(
-                        "packed weights: width " + packed[c] + " (expected 0 to " + WIDEST + ")");
+                        "packed weights: width " + packed[c] + " (expected 0 to " + MAX_WIDTH + ")");
             }
         }
         byte[] weights = new byte[(int) count];
@@ -96,8 +94,8 @@ final class PackedWeights {
         return weights;
     }
 
-    /** From 0 on: 0, -1, 1, -2, 2 … */
-    private static int folded(byte weight) {
+    /** Maps 0, -1, 1, -2, 2 and so on to consecutive numbers from 0. */
+    private static int zigzag(byte weight) {
         return weight >= 0 ? 2 * weight : -2 * weight - 1;
     }
 

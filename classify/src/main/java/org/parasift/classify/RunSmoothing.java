@@ -14,8 +14,7 @@ import org.parasift.classify.internal.tree.TreeNodes;
  *     exactly
  */
 public record RunSmoothing(int output, double step) {
-    /** Paragraphs of the longest run. */
-    private static final int LONGEST = 4;
+    private static final int MAX_RUN_LENGTH = 4;
 
     /**
      * Creates the smoothing.
@@ -30,21 +29,15 @@ public record RunSmoothing(int output, double step) {
         step = TreeNodes.rounded(step);
     }
 
-    /**
-     * What is added to the score of paragraph {@code p}.
-     *
-     * @param scores of paragraphs in a row, {@code outputs} each
-     * @param p its place among them
-     * @param count of the paragraphs
-     */
+    /** Returns the increase for paragraph {@code p} of {@code count}, which have {@code outputs} scores each. */
     double gain(double[] scores, int outputs, int p, int count) {
         double own = scores[p * outputs + output];
         double best = own;
         double leastBefore = own;
-        for (int from = p; from >= Math.max(0, p - LONGEST + 1); from--) {
+        for (int from = p; from >= Math.max(0, p - MAX_RUN_LENGTH + 1); from--) {
             leastBefore = Math.min(leastBefore, scores[from * outputs + output]);
             double least = leastBefore;
-            for (int to = p; to < Math.min(count, from + LONGEST); to++) {
+            for (int to = p; to < Math.min(count, from + MAX_RUN_LENGTH); to++) {
                 least = Math.min(least, scores[to * outputs + output]);
                 best = Math.max(best, least + (to - from) * step);
             }

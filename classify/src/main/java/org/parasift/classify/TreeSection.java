@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import org.parasift.classify.internal.tree.TreeNodes;
 
-/** The section {@code TREE} after its link. */
+/** Reads and writes the {@code TREE} section of a model file, after its link function. */
 final class TreeSection {
     private TreeSection() {}
 

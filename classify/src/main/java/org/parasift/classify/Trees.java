@@ -19,7 +19,7 @@ import org.parasift.classify.internal.tree.TreeNodes;
 public final class Trees {
     private final TreeNodes nodes;
 
-    /** The same trees, scored faster; null if they are too deep for it. */
+    /** A faster form of the same trees, or null if they are too large for it. */
     private final @Nullable BitSlicedTrees sliced;
 
     Trees(TreeNodes nodes) {
@@ -110,7 +110,7 @@ public final class Trees {
         return new Trees(nodes.times(factor));
     }
 
-    /** The trees of the first outputs. */
+    /** Returns the trees of the first {@code count} outputs. */
     Trees outputs(int count) {
         double[] base = new double[count];
         Arrays.setAll(base, nodes::base);
@@ -157,10 +157,10 @@ public final class Trees {
         return scores[0];
     }
 
-    /** What scoring writes into; owned by one thread. */
+    /** Reusable buffers for scoring. Not thread-safe. */
     static final class Scratch {
         private final BitSlicedTrees.Scratch sliced;
-        /** Row by row a score for each output. */
+        /** One score per output, row by row. */
         final double[] scores;
 
         Scratch(int columns, int outputs) {

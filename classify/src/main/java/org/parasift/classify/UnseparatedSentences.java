@@ -13,7 +13,7 @@ import org.parasift.features.FeatureExtractor;
 final class UnseparatedSentences {
     private static final int LAST_CUT = 300;
     private static final int SHORTEST = 25;
-    private static final int MOST_CUTS = 12;
+    private static final int MAX_CUTS = 12;
 
     /** A capital letter after one of these words continues a sentence. */
     private static final Set<String> CONTINUING =
@@ -46,7 +46,7 @@ final class UnseparatedSentences {
         }
         int firstEnd = SentenceEnds.next(text, 0);
         float widest = 0;
-        for (int cut = 2, tried = 0; cut < Math.min(text.length(), LAST_CUT) && tried < MOST_CUTS; cut++) {
+        for (int cut = 2, tried = 0; cut < Math.min(text.length(), LAST_CUT) && tried < MAX_CUTS; cut++) {
             if (mayStartSentence(text, cut)) {
                 tried++;
                 String before = text.substring(0, cut).strip();

@@ -13,11 +13,11 @@ import org.parasift.features.Idf;
 import org.parasift.features.KeyTable;
 import org.parasift.features.Knowledge;
 
-/** Linear weights made from others: compacted, of two labels as one column, or with more in a column. */
+/** Derives linear weights from others by compacting them, merging two labels into one column, or adding to a column. */
 final class WeightChanges {
     private WeightChanges() {}
 
-    /** The weights of two labels; only their difference if the link function asks for no more. */
+    /** Creates the weights for two labels, keeping only their difference if the link function allows it. */
     static LinearWeights ofTwo(Link link, double[] bias, long[] keys, double[] weights) {
         boolean difference =
                 link == Link.SOFTMAX || (link == Link.ONE_VS_REST && isOpposite(bias) && isOpposite(weights));
@@ -30,7 +30,7 @@ final class WeightChanges {
         return IntStream.range(0, pairs.length / 2).allMatch(i -> pairs[2 * i] == -pairs[2 * i + 1]);
     }
 
-    /** Of pairs what speaks for the second: the log-odds that the link function would make of the scores. */
+    /** Converts pairs of scores to the log-odds of the second label under a link function. */
     private static double[] difference(Link link, double[] pairs) {
         double share = link == Link.SOFTMAX ? 1 : 0.5;
         double[] difference = new double[pairs.length / 2];
@@ -39,25 +39,25 @@ final class WeightChanges {
     }
 
     /**
-     * Smaller weights: at most so many rows, those whose weights differ most between the columns; keys of
-     * {@value Quantization#COMPACT_BITS} bits; weights of 8 bits.
+     * Keeps at most {@code maxRows} rows, those whose weights differ most between columns, and quantizes them to
+     * {@value Quantization#COMPACT_BITS}-bit keys and 8-bit weights.
      */
-    static LinearWeights compact(LinearWeights weights, int mostRows) {
+    static LinearWeights compact(LinearWeights weights, int maxRows) {
         int columns = weights.outputs();
         Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales(weights));
         long mask = KeyTable.high(Quantization.COMPACT_BITS);
         double[] spreads = IntStream.range(0, weights.rows())
                 .mapToDouble(row -> spread(weights, row))
                 .toArray();
-        double least = mostRows <= 0 || mostRows >= spreads.length
+        double least = maxRows <= 0 || maxRows >= spreads.length
                 ? 0
-                : Arrays.stream(spreads).sorted().toArray()[spreads.length - mostRows];
+                : Arrays.stream(spreads).sorted().toArray()[spreads.length - maxRows];
         List<Integer> kept = IntStream.range(0, weights.rows())
                 .filter(row -> spreads[row] > 0 && spreads[row] >= least)
                 .boxed()
                 .sorted(Comparator.comparingDouble((Integer row) -> -spreads[row])
                         .thenComparing(row -> row))
-                .limit(mostRows)
+                .limit(maxRows)
                 .sorted()
                 .toList();
         long[] newKeys = new long[kept.size()];
@@ -79,7 +79,7 @@ final class WeightChanges {
                 quantization);
     }
 
-    /** Of each column the step with which 8 bits reach its greatest weight. */
+    /** Returns the step size that fits each column's largest weight into 8 bits. */
     private static List<Float> scales(LinearWeights weights) {
         List<Float> scales = new ArrayList<>();
         for (int c = 0; c < weights.outputs(); c++) {
@@ -92,7 +92,7 @@ final class WeightChanges {
         return scales;
     }
 
-    /** How much a row can move the scores apart. */
+    /** Returns the largest difference that a row can cause between two scores. */
     private static double spread(LinearWeights weights, int row) {
         double least = weights.outputs() == 1 ? 0 : Double.POSITIVE_INFINITY;
         double most = weights.outputs() == 1 ? 0 : Double.NEGATIVE_INFINITY;
@@ -103,7 +103,7 @@ final class WeightChanges {
         return most - least;
     }
 
-    /** Adds to the weights of one column. Sums of 8-bit weights are rounded to 8 bits, so what is less than half a step is lost. */
+    /** Adds to the weights of one column. Quantized sums are rounded, so changes below half a step are lost. */
     static LinearWeights plus(LinearWeights weights, int column, double bias, long[] moreKeys, double[] moreWeights) {
         int columns = weights.outputs();
         Quantization quantization = weights.quantization();
@@ -133,7 +133,7 @@ final class WeightChanges {
         return new LinearWeights(newBias, newKeys, newWeights, quantization);
     }
 
-    /** Of readable names those of the features that have rows. */
+    /** Keeps only the names of features that have weights. */
     static SortedMap<Long, String> only(LinearWeights weights, SortedMap<Long, String> names) {
         SortedMap<Long, String> fewer = new TreeMap<>();
         long mask = KeyTable.high(weights.quantization().keyBits());
@@ -145,12 +145,12 @@ final class WeightChanges {
         return fewer;
     }
 
-    /** The same knowledge, but of idf weights only those of the features that have rows. */
+    /** Keeps only the idf of features that have weights. */
     static Knowledge only(LinearWeights weights, Knowledge knowledge) {
         return knowledge.idf().map(idf -> knowledge.with(only(weights, idf))).orElse(knowledge);
     }
 
-    /** Of idf weights those of the features that have rows, row by row, in 256 steps. */
+    /** Returns the idf of the features that have weights, in the same rows and quantized to 256 levels. */
     private static Idf only(LinearWeights weights, Idf idf) {
         long[] keys = new long[weights.rows()];
         Arrays.setAll(keys, weights::key);

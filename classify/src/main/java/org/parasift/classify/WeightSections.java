@@ -10,21 +10,17 @@ import org.parasift.classify.internal.weights.Quantization;
 import org.parasift.features.Idf;
 import org.parasift.features.TextScorer;
 
-/** The sections made of keys and weights: {@code LINR}, {@code TEXT} and {@code IDFS}. */
+/** Reads and writes the {@code LINR}, {@code TEXT} and {@code IDFS} sections, which hold keys and weights. */
 final class WeightSections {
-    /** In place of the bits of keys: they are those of the idf weights. */
+    /** Replaces the number of key bits when the keys are those of the idf section. */
     private static final int KEYS_OF_IDF = 0;
 
-    /** Added to the bits of keys where weights are packed. */
+    /** Added to the number of key bits when the weights are compressed. */
     private static final int PACKED = 1;
 
     private WeightSections() {}
 
-    /**
-     * Writes weights.
-     *
-     * @param packed whether those of 8 bits are written in fewer
-     */
+    /** Writes weights. If {@code packed} is true, 8-bit weights are compressed. */
     static void writeWeights(LinearWeights weights, Optional<Idf> idf, boolean packed, ModelWriter to)
             throws IOException {
         to.writeInt(weights.outputs());
@@ -91,8 +87,7 @@ final class WeightSections {
         }
         int bits = shared ? idf.get().steps().keyBits() : keyBits;
         Quantization quantization = new Quantization(bits, scaleList);
-        // Packed weights without keys of their own need less than a byte a feature; the idf weights say how many there
-        // are.
+        // Compressed weights with shared keys can take under a byte per feature, so the idf validates their count.
         int rows = shared ? from.readInt("features") : from.readCount(packed ? 1 : bias.length, "features");
         if (shared && rows != idf.get().size()) {
             throw new ModelFormatException(
@@ -170,7 +165,7 @@ final class WeightSections {
         return Idf.compact(keys, weights, steps);
     }
 
-    /** Writes ascending keys: whole, or of fewer bits each as its distance from the one before. */
+    /** Writes ascending keys. Keys shorter than 64 bits are delta-encoded. */
     private static void writeKeys(int rows, IntToLongFunction keys, int keyBits, ModelWriter to) throws IOException {
         long before = 0;
         for (int row = 0; row < rows; row++) {

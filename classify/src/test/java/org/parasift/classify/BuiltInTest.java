@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final int MOST_BYTES = 8_000_000;
+    private static final int MAX_BYTES = 8_000_000;
 
     @Test
-    void aJarWithoutAModelSaysSo() {
+    void aJarWithoutAModelIsReported() {
         assertThatThrownBy(() -> BuiltIn.model("none.psm"))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContainingAll("no built-in model", "none.psm", "load your own model");
     }
 
     @Test
-    void allThreadsShareOne() {
+    void allThreadsShareOneInstance() {
         Set<ParagraphClassifier> seen = ConcurrentHashMap.newKeySet();
         IntStream.range(0, 64).parallel().forEach(i -> seen.add(ParagraphClassifier.builtIn()));
         assertThat(seen).hasSize(1);
@@ -32,15 +32,15 @@ class BuiltInTest {
     @Test
     void itIsSmallAndDecidesOnSpam() {
         Model model = ParagraphClassifier.builtIn().model();
-        assertThat(ModelFile.bytes(model)).hasSizeLessThan(MOST_BYTES);
+        assertThat(ModelFile.bytes(model)).hasSizeLessThan(MAX_BYTES);
         assertThat(model.labels()).containsExactly("on-topic", "spam");
         assertThat(model.policy().dropLabel()).isEqualTo("spam");
     }
 
-    /** Columns of a page are of sizes that double: every size is somewhere the last or the first of its kind. */
+    /** A page's buffers grow by doubling, so each size may be at the boundary of some buffer. */
     @Test
     @Tag("slow")
-    void articlesOfEverySizeAreJudgedByAFreshSession() {
+    void aFreshSessionClassifiesArticlesOfEverySize() {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         String[] words =
                 "Troops left Iraq in 2003 after the vote, said Mr. Blair of the U.N. mission there".split(" ", -1);
@@ -65,7 +65,7 @@ class BuiltInTest {
         }
     }
 
-    /** What may train it, by name; label files hold no text. */
+    /** Lists the permitted training files. Label files contain no text. */
     @Test
     void itWasTrainedOnPermittedDataOnly() {
         Set<String> permitted = Set.of(

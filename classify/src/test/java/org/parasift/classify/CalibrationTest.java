@@ -14,14 +14,14 @@ class CalibrationTest {
             new Calibration.Isotonic(List.of(0.2, 0.4, 0.8), List.of(0.1, 0.5, 0.9));
 
     @Test
-    void noneLeavesEveryBitAsItIs() {
+    void noneLeavesProbabilitiesUnchanged() {
         double[] probabilities = {0.1, 0.7, 0.2};
         Calibration.NONE.apply(probabilities);
         assertThat(probabilities).containsExactly(0.1, 0.7, 0.2);
     }
 
     @Test
-    void isotonicIsStraightBetweenItsPointsAndLevelOutside() {
+    void isotonicIsLinearBetweenItsPointsAndConstantOutside() {
         assertThat(STEPS.apply(0)).isEqualTo(0.1);
         assertThat(STEPS.apply(0.2)).isEqualTo(0.1);
         assertThat(STEPS.apply(0.3)).isCloseTo(0.3, within(1e-12));
@@ -32,7 +32,7 @@ class CalibrationTest {
     }
 
     @Test
-    void curvesNeverFallAndStayInside() {
+    void curvesAreMonotonicAndBounded() {
         for (Calibration.Curve curve : List.of(STEPS, new Calibration.Platt(3, -2), Calibration.NONE)) {
             double before = 0;
             for (int i = 0; i <= 1000; i++) {
@@ -44,7 +44,7 @@ class CalibrationTest {
     }
 
     @Test
-    void ofManyLabelsEachHasItsCurveAndTheySumToOne() {
+    void perLabelCurvesAreNormalized() {
         Calibration calibration =
                 new Calibration.PerLabel(List.of(new Calibration.Platt(2, 0), Calibration.NONE, STEPS));
         SplittableRandom random = new SplittableRandom(1);

@@ -17,7 +17,7 @@ class ContextScorerTest {
             List.of("Troops leave Iraq", "Our offices", "The troops left.", "Our offices");
 
     @Test
-    void neighboursChangeAVerdict() {
+    void neighboursChangeAPrediction() {
         ParagraphClassifier classifier = ParagraphClassifier.of(Models.again().anySubject());
         List<Verdict> verdicts = classifier.classify(Article.of("a", LINES));
         ContextRows rows = new ContextRows(Models.subject());
@@ -74,7 +74,7 @@ class ContextScorerTest {
 
     /** The columns of a longer text are extracted twice. */
     @Test
-    void lengthMakesNoDifferenceToHowRowsAreMade() {
+    void rowsDoNotDependOnArticleLength() {
         List<String> lines = new ArrayList<>(
                 Collections.nCopies(300, LINES).stream().flatMap(List::stream).toList());
         ContextRows rows = new ContextRows(Models.subject());
@@ -91,7 +91,7 @@ class ContextScorerTest {
     }
 
     @Test
-    void aTextThatStandsAloneHasTheFirstScore() {
+    void aStandaloneTextGetsTheFirstStageScore() {
         ParagraphClassifier first = ParagraphClassifier.of(Models.subject());
         ParagraphClassifier again = ParagraphClassifier.of(Models.again());
         for (String line : LINES) {

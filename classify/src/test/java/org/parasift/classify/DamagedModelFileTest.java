@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Files that are cut off, changed or made to lie are refused in so many words, or read in little memory. */
+/** Truncated, corrupted or inconsistent files are rejected with a clear message or read with little memory. */
 class DamagedModelFileTest {
     static Stream<Model> models() {
         return Models.ofAllKinds();
     }
 
-    /** So that what is damaged below is damaged in every section and every kind of it. */
+    /** Ensures that the tests below damage every section and every variant of it. */
     @Test
     void theModelsHaveEverySection() {
         Set<String> tags = models().flatMap(model -> sectionTags(ModelFile.bytes(model)).stream())
@@ -59,11 +59,11 @@ class DamagedModelFileTest {
         }
     }
 
-    /** Nobody damages a file so; but then it is read with care even where the checksum is right. */
+    /** Simulates deliberate corruption: parsing must be safe even if the checksum is valid. */
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("models")
-    void everyByteFlippedUnderARightChecksumIsRefusedOrReadInLittleMemory(Model model) throws Exception {
+    void flippedBytesWithAValidChecksumAreRejectedOrUseLittleMemory(Model model) throws Exception {
         byte[] bytes = ModelFile.bytes(model);
         for (int i = 12; i < bytes.length - 4; i++) {
             for (int flip : new int[] {1, 0x7F, 0x80, 0xFF}) {
@@ -75,11 +75,11 @@ class DamagedModelFileTest {
         }
     }
 
-    /** Every four bytes may be a size, and some are: of sections, texts, tables, trees, points, golden texts. */
+    /** Treats every four bytes as a size, which covers sections, texts, tables, trees, points and golden texts. */
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("models")
-    void everySizeThatLiesIsRefusedOrReadInLittleMemory(Model model) throws Exception {
+    void wrongSizesAreRejectedOrUseLittleMemory(Model model) throws Exception {
         byte[] bytes = ModelFile.bytes(model);
         for (int i = 12; i + 4 <= bytes.length - 4; i++) {
             for (int size : new int[] {Integer.MAX_VALUE, 1 << 30, 1 << 20, -1}) {
@@ -88,7 +88,7 @@ class DamagedModelFileTest {
         }
     }
 
-    /** Truncated inside any section, that section's size and the checksum being right again. */
+    /** Truncates each section and repairs its size and the checksum. */
     @ParameterizedTest
     @MethodSource("models")
     void everySectionCutShort(Model model) throws Exception {
@@ -102,7 +102,7 @@ class DamagedModelFileTest {
                 System.arraycopy(bytes, at + 8 + size, other, at + 8 + left, bytes.length - at - 8 - size);
                 ByteBuffer.wrap(other).putInt(at + 4, left);
                 seal(other);
-                if (tag.equals("RECP")) { // a shorter recipe may be one
+                if (tag.equals("RECP")) { // a truncated recipe may still be valid
                     assertRefusedOrReadInLittleMemory(other, at);
                 } else {
                     assertThatThrownBy(() -> ModelFile.parse(other))
@@ -115,7 +115,7 @@ class DamagedModelFileTest {
     }
 
     private static void assertRefusedOrReadInLittleMemory(byte[] bytes, int at) throws Exception {
-        // A tokenizer with other tailorings takes some four megabytes, whatever the file
+        // A tokenizer with other tailorings allocates about 4 MB, regardless of the file.
         long allocated = Allocation.bytesOf(() -> {
             try {
                 ModelFile.parse(bytes);
@@ -127,7 +127,7 @@ class DamagedModelFileTest {
     }
 
     @Test
-    void sizesThatLie() {
+    void wrongSizesAreRejected() {
         byte[] bytes = ModelFile.bytes(Models.threeLabels());
         int weights = find(bytes, "LINR");
         int rows = weights + 8 + 1 + 4 + 3 * 8 + 1;
@@ -139,7 +139,7 @@ class DamagedModelFileTest {
     }
 
     @Test
-    void whatThisVersionDoesNotKnow() {
+    void unknownVersionsAndContentsAreRejected() {
         byte[] bytes = ModelFile.bytes(Models.threeLabels());
         assertRefused(put(bytes, 8, 5), "format version 5 (this program reads versions 1 to 4)");
         assertRefused(replace(bytes, "MANI", "XYZW"), "section 'XYZW' is unknown to this version");
@@ -163,7 +163,7 @@ class DamagedModelFileTest {
         assertRefused(both, "section RUNS without section TREE");
     }
 
-    /** A column that has got another name since: the trees would ask the wrong numbers. */
+    /** If a column has been renamed, the trees could read the wrong values. */
     @Test
     void treesOverColumnsOfAnotherVersion() {
         byte[] bytes = ModelFile.bytes(Models.trees());
@@ -174,7 +174,7 @@ class DamagedModelFileTest {
     }
 
     @Test
-    void aProgramThatScoresDifferentlyRefuses() {
+    void aScoreMismatchIsRejected() {
         byte[] bytes = ModelFile.bytes(Models.articles().withGolden(List.of("read more")));
         byte[] other = bytes.clone();
         ByteBuffer.wrap(other).putDouble(bytes.length - 4 - 8, 0.123);

@@ -14,7 +14,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.TokenizedArticle;
 
-/** What a reader does not see changes no verdict. */
+/** Invisible characters do not change predictions. */
 class InvisibleMarksTest {
     private static final long SEED = Long.getLong("parasift.seed", 37);
 
@@ -33,14 +33,14 @@ class InvisibleMarksTest {
     private static final String MARKS = "\u00AD\u200B\u200E\u200F\u202C\u2060\uFEFF";
 
     @Test
-    void marksAndTheFormOfAccentsChangeNoVerdict() {
+    void invisibleCharactersAndAccentFormsDoNotChangePredictions() {
         for (Model model : List.of(Models.articles(), Models.threeLabels(), Models.smoothed())) {
             requireSameVerdicts(ParagraphClassifier.of(model));
         }
     }
 
     @Test
-    void theyChangeNoneOfTheBuiltInModel() {
+    void builtInPredictionsAreUnchanged() {
         requireSameVerdicts(ParagraphClassifier.builtIn());
     }
 
@@ -76,7 +76,9 @@ class InvisibleMarksTest {
         return IntStream.range(0, vector.size()).mapToObj(vector::key).toList();
     }
 
-    /** Marks beside chars that are seen, in every third run at the ends of lines only; and some accents apart. */
+    /**
+     * Inserts marks next to visible characters, or only at line ends in every third run, and decomposes some accents.
+     */
     private static String marked(SplittableRandom random, int run) {
         StringBuilder marked = new StringBuilder();
         for (int i = 0; i < TEXT.length(); i++) {

@@ -30,7 +30,7 @@ class ModelFileTest {
         return Models.ofAllKinds();
     }
 
-    /** Packed weights of the idf's features take less than a byte each. */
+    /** Compressed weights that share the idf's keys take less than a byte each. */
     @Test
     void compactModelsOfManyRareWordsAreReadAgain() {
         long[] keys = LongStream.rangeClosed(1, 3_000)
@@ -60,7 +60,7 @@ class ModelFileTest {
 
     @ParameterizedTest
     @MethodSource("models")
-    void whatIsWrittenIsReadAndWrittenAgain(Model model) {
+    void modelsRoundTrip(Model model) {
         byte[] bytes = ModelFile.bytes(model);
         Model read = ModelFile.parse(bytes);
         assertThat(ModelFile.bytes(read)).isEqualTo(bytes);
@@ -80,7 +80,7 @@ class ModelFileTest {
         assertThat(read.names()).isEqualTo(model.names());
     }
 
-    /** What neighbours add is seen in articles only. */
+    /** Smoothing by neighbours is observable only in articles. */
     @Test
     void anArticleIsSmoothedAsBefore() {
         Model model = Models.smoothed();
@@ -98,7 +98,7 @@ class ModelFileTest {
     }
 
     @Test
-    void aCompactModelKeepsTheWeightiestFeaturesInEightBits() {
+    void aCompactModelKeepsTheHighestWeightedFeaturesInEightBits() {
         Model model = Models.threeLabels();
         Model compact = model.compact(5);
         assertThat(compact.size()).isEqualTo(5);
@@ -138,7 +138,7 @@ class ModelFileTest {
         Path march = models.resolve("march.psm");
         Path link = Files.createSymbolicLink(folder.resolve("current.psm"), Path.of("models", "march.psm"));
         for (Model model : List.of(Models.articles(), Models.threeLabels())) {
-            ModelFile.write(model, link); // at first there is no file behind it
+            ModelFile.write(model, link); // the link's target does not exist yet
             assertThat(link).isSymbolicLink();
             assertThat(ModelFile.read(march).labels()).isEqualTo(model.labels());
         }
@@ -170,9 +170,9 @@ class ModelFileTest {
         }
     }
 
-    /** So that older programs read whatever they can. */
+    /** Other models keep the older version, so that older releases can read them. */
     @Test
-    void onlyModelsWithSecondTreesHaveTheNewVersion() {
+    void onlySecondStageModelsHaveTheNewVersion() {
         assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.subject())).getInt(8)).isEqualTo(1);
         assertThat(ByteBuffer.wrap(ModelFile.bytes(Models.again())).getInt(8)).isEqualTo(2);
     }

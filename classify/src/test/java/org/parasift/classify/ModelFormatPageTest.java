@@ -50,7 +50,7 @@ class ModelFormatPageTest {
         assertThat(EXAMPLES).hasSize(6);
     }
 
-    /** The rows of the table of a step, without its head. */
+    /** Returns the rows of a step's table, without the header. */
     private static List<List<String>> example(int step) {
         List<List<String>> rows = EXAMPLES.get(step - 1);
         assertThat(rows).hasSizeGreaterThan(1);
@@ -182,7 +182,7 @@ class ModelFormatPageTest {
         return FeatureRecipe.parse("recipe 1\ntokens\n" + families + "\nweighting tf=binary idf=no norm=l2\n");
     }
 
-    /** What stands between backticks. */
+    /** Returns the text between backticks. */
     private static List<String> code(String cell) {
         return Pattern.compile("`([^`]+)`")
                 .matcher(cell)

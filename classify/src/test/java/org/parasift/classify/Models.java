@@ -22,7 +22,7 @@ import org.parasift.token.TokenizedArticle;
 final class Models {
     private Models() {}
 
-    /** One of every kind, with every section that a file may have. */
+    /** Returns one model of every kind, which together use every file section. */
     static Stream<Model> ofAllKinds() {
         Model articles = articles()
                 .with(new Calibration.Platt(1.25, -0.5))
@@ -92,7 +92,7 @@ final class Models {
         return Model.linear(recipe, List.of("a", "b", "c"), Link.SOFTMAX, new double[] {0.1, 0.2, 0.3}, key, weights);
     }
 
-    /** Two ensembles, either of which suffices. */
+    /** Two ensembles, either of which can mark a paragraph as spam. */
     static Model either() {
         Trees site = trees().trees().orElseThrow();
         Trees both = Trees.builder(site.columns(), new double[] {-0.5, 0.25})
@@ -106,12 +106,12 @@ final class Models {
         return Model.trees(trees().recipe(), List.of("on-topic", "spam"), Link.EITHER, both, trees().knowledge());
     }
 
-    /** The same, the second of them smoothed. */
+    /** Like {@link #either}, with the second ensemble smoothed. */
     static Model smoothed() {
         return either().with(new RunSmoothing(1, 1.5));
     }
 
-    /** The same as {@link #either} with a third one that judges the subject, by a text score. */
+    /** Like {@link #either}, with a third ensemble that scores the topic from a text score. */
     static Model subject() {
         Trees two = either().trees().orElseThrow();
         int score = two.columns().indexOf("text:other-topic");
@@ -123,7 +123,7 @@ final class Models {
         return Model.trees(either().recipe(), either().labels(), Link.EITHER, three.build(), either().knowledge());
     }
 
-    /** The same as {@link #subject} with second trees: a paragraph is spam if the one before it looks like it. */
+    /** Adds a second stage to {@link #subject}: a paragraph is spam if the previous one looks like spam. */
     static Model again() {
         Model first = subject();
         List<String> columns = first.secondColumns();
@@ -134,7 +134,7 @@ final class Models {
         return first.withSecondTrees(again);
     }
 
-    /** The same with a second score for prose of other stories, too. */
+    /** Like {@link #again}, with a second-stage score for text from unrelated articles. */
     static Model bothAgain() {
         Model first = subject();
         List<String> columns = first.secondColumns();
@@ -175,7 +175,7 @@ final class Models {
         return Model.trees(recipe, List.of("on-topic", "spam"), Link.SOFTMAX, trees.build(), knowledge);
     }
 
-    /** Weights beside a lexicon and a memory of lines. */
+    /** A linear model with a lexicon and a line memory. */
     static Model knowing() {
         FeatureRecipe recipe = FeatureRecipe.parse("""
                 recipe 1

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PackedWeightsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 20})
-    void whatIsPackedIsUnpacked(int columns) {
+    void weightsRoundTrip(int columns) {
         SplittableRandom random = new SplittableRandom(columns);
         for (int spread : new int[] {1, 2, 5, 30, 128}) {
             byte[] weights = new byte[columns * 200];
@@ -27,10 +27,10 @@ class PackedWeightsTest {
     }
 
     @Test
-    void theBitsAreAsTheFormatSays() {
-        // Width 0: 0 is a zero, -1 one one, 1 two ones; 0 10 110 and zeros to the end of the byte.
+    void bitsMatchTheFormat() {
+        // Width 0: 0 is coded as 0, -1 as 10 and 1 as 110, padded with zeros.
         assertThat(PackedWeights.pack(new byte[] {0, -1, 1}, 1)).containsExactly(0, 0b01011000);
-        // Width 2 is the best for 2 and 3: 4 is a one, a zero and 00; 6 a one, a zero and 10.
+        // Width 2 is best for 2 and 3, which map to 4 (coded 10 00) and 6 (coded 10 10).
         assertThat(PackedWeights.pack(new byte[] {2, 3}, 1)).containsExactly(2, (byte) 0b10001010);
     }
 
@@ -42,7 +42,7 @@ class PackedWeightsTest {
     }
 
     @Test
-    void whatIsNotPackedSoIsRefused() {
+    void malformedInputIsRejected() {
         byte[] packed = PackedWeights.pack(new byte[] {5, -3, 100, 0, 1, 2}, 2);
         for (int size = 0; size < packed.length; size++) {
             byte[] part = Arrays.copyOf(packed, size);

@@ -15,7 +15,7 @@ class ParagraphClassifierTest {
             "a", List.of("Troops leave Iraq", "The troops left on Monday.", "Read more", "Troops leave Iraq"));
 
     @Test
-    void aVerdictForEachParagraph() {
+    void predictsEveryParagraph() {
         ParagraphClassifier classifier = ParagraphClassifier.of(Models.articles());
         List<Verdict> verdicts = classifier.classify(ARTICLE);
         assertThat(verdicts).extracting(Verdict::label).containsExactly("on-topic", "on-topic", "spam", "spam");
@@ -48,7 +48,7 @@ class ParagraphClassifierTest {
         }
     }
 
-    /** What neighbours add is a reason of its own. */
+    /** The contribution of neighbours is a separate reason. */
     @Test
     void aRunIsAReason() {
         ParagraphClassifier plain = ParagraphClassifier.of(Models.either());
@@ -77,9 +77,9 @@ class ParagraphClassifierTest {
                 .isEqualTo(verdict.probability());
     }
 
-    /** What is left of the scores is smoothed as before. */
+    /** The remaining scores are still smoothed. */
     @Test
-    void anySubjectKeepsTheSmoothingOfWhatIsLeft() {
+    void anyTopicKeepsSmoothing() {
         RunSmoothing second = new RunSmoothing(1, 1.5);
         Model model = Models.subject().with(second);
         assertThat(model.anySubject().smoothing()).contains(second);
@@ -88,9 +88,9 @@ class ParagraphClassifierTest {
                 .isEmpty();
     }
 
-    /** What the third score of a model says is left out by anySubject, and nothing else. */
+    /** Disabling the topic filter removes the third score and nothing else. */
     @Test
-    void anySubjectForgetsWhatTheArticleIsAbout() {
+    void anyTopicIgnoresTheTopicScore() {
         Model model = Models.subject();
         Model any = model.anySubject();
         assertThat(model.judgesSubject()).isTrue();
@@ -123,7 +123,7 @@ class ParagraphClassifierTest {
     }
 
     @Test
-    void whatALinearModelKnowsNoWordOfIsNeverDropped() {
+    void aLinearModelNeverDropsTextWithoutKnownWords() {
         FeatureRecipe texts = FeatureRecipe.texts();
         long known = Models.with(texts, Map.of("word:troops", 1.0)).key(0);
         Model biased = Model.linear(

@@ -15,7 +15,7 @@ class RecurringLinesTest {
 
     private static final Model NEWS = ParagraphClassifier.builtIn().model();
 
-    /** A memory in which the last line has a key made of its own and that of a site. */
+    /** Creates a classifier whose memory stores the last line under site-specific keys. */
     private static ParagraphClassifier remembering(long[] sites, int... articles) {
         Page page = new Page();
         page.open(ARTICLE, Tokenizer.with(NEWS.recipe().tailorings()));
@@ -37,7 +37,7 @@ class RecurringLinesTest {
     }
 
     @Test
-    void aLineSpeaksAgainstItselfOnItsOwnSite() {
+    void aStoredLineIsPenalizedOnItsOwnSite() {
         ParagraphClassifier classifier =
                 remembering(new long[] {LineMemory.siteKey("a.example"), LineMemory.siteKey("")}, 6, 9);
         assertThat(remembered(classifier.forSite(() -> "A.example"))).containsExactly(6.0);
@@ -48,14 +48,14 @@ class RecurringLinesTest {
     }
 
     @Test
-    void aLineWithoutSiteSpeaksAgainstItselfOnAll() {
+    void aStoredLineWithoutASiteIsPenalizedEverywhere() {
         ParagraphClassifier classifier = remembering(new long[0], 5);
         assertThat(remembered(classifier.forSite(() -> "b.example"))).containsExactly(5.0);
         assertThat(remembered(classifier)).containsExactly(5.0);
     }
 
     @Test
-    void siteIsNotAskedForWithoutAMemory() {
+    void theSiteIsIgnoredWithoutAMemory() {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         assertThat(classifier.forSite(() -> {
                     throw new AssertionError("asked");

@@ -14,14 +14,14 @@ import org.parasift.text.Article;
 
 class RunSmoothingTest {
     @Test
-    void whatIsTooLittleForOneIsEnoughForThree() {
+    void threeWeakScoresInARunAddUp() {
         RunSmoothing smoothing = new RunSmoothing(0, 1);
         double[] scores = {-9, -1, -0.5, -1.5, -9};
         assertThat(smoothed(smoothing, scores)).containsExactly(-6, 0.5, 0.5, 0.5, -6);
     }
 
     @Test
-    void theGreatestOfAllRunsCountsWhateverTheScores() {
+    void theHighestScoringRunDecides() {
         Random random = new Random(3);
         for (int n = 0; n < 500; n++) {
             double[] scores = random.doubles(1 + random.nextInt(12), -4, 4).toArray();
@@ -44,9 +44,9 @@ class RunSmoothingTest {
         }
     }
 
-    /** Articles are scored in windows of paragraphs; what is asked in another order meets other windows. */
+    /** Articles are scored in windows, whose boundaries depend on the order of the requests. */
     @Test
-    void windowsDoNotShow() {
+    void scoresDoNotDependOnWindows() {
         List<String> paragraphs = new ArrayList<>();
         Random random = new Random(4);
         for (int i = 0; i < 300; i++) {

@@ -43,9 +43,9 @@ class SessionTest {
         }
     }
 
-    /** Trees score a paragraph together with those behind it. */
+    /** Trees score a paragraph in one batch with those that follow it. */
     @Test
-    void paragraphsCanBeAskedInAnyOrder() {
+    void paragraphsCanBeScoredInAnyOrder() {
         List<String> paragraphs = new ArrayList<>();
         for (int i = 0; i < 150; i++) {
             paragraphs.add("Read more. ".repeat(i % 7 + 1) + "Troops left on day " + i * i % 31);
@@ -71,7 +71,7 @@ class SessionTest {
     }
 
     @Test
-    void probabilitiesAreOnesShare() {
+    void probabilitiesSumToOne() {
         for (Link link : Link.values()) {
             Random random = new Random(6);
             for (int n = 0; n < 1000; n++) {

@@ -24,7 +24,7 @@ class TextScoresTest {
             List.of("x", "y"), new double[] {0.5, -0.5}, new long[] {B, A}, new double[] {2, 3, -1, 0.25});
 
     @Test
-    void moreInOneScoreLeavesTheOtherAsItIs() {
+    void addingToOneScoreLeavesTheOtherUnchanged() {
         LinearWeights more =
                 SCORES.plus(1, 0.75, new long[] {C, A}, new double[] {-2, 1}).weights();
         assertThat(more.rows()).isEqualTo(3);
@@ -40,7 +40,7 @@ class TextScoresTest {
     }
 
     @Test
-    void aWordThatCountsForNothingAnyMoreIsForgotten() {
+    void aWordWithZeroWeightsIsRemoved() {
         LinearWeights more = SCORES.plus(0, 0, new long[] {A}, new double[] {1})
                 .plus(1, 0, new long[] {A}, new double[] {-0.25})
                 .weights();
@@ -63,7 +63,7 @@ class TextScoresTest {
         assertThat(more.weightOf(A, 1) / step).isCloseTo(Math.round(more.weightOf(A, 1) / step), within(1e-4f));
     }
 
-    /** Words counted by the page, weights that stand in the table of the keys: a faster way to the same numbers. */
+    /** The fast path, with per-article counting and inline weights, must give the same values. */
     @Test
     void columnsOfAPageAreTheScoresOfEachParagraph() {
         Random random = new Random(8);
@@ -117,7 +117,7 @@ class TextScoresTest {
         return (float) sum;
     }
 
-    /** Of half of the features of an article. */
+    /** Creates scores with weights for half of an article's features. */
     private static TextScores scores(List<String> names, FeatureExtractor extractor, Article article, Random random) {
         Page page = new Page();
         page.open(article, extractor.tokenizer());

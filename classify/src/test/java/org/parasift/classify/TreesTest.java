@@ -19,7 +19,7 @@ class TreesTest {
     private static final List<String> COLUMNS = List.of("a", "b", "c", "d");
 
     @Test
-    void belowOtherAndMissingGoTheirWays() {
+    void followsTheBelowOtherAndMissingBranches() {
         Node root = new Split(1, 0.5f, false, new Leaf(-1, 1), new Leaf(2, 1));
         Trees trees = Trees.builder(COLUMNS, new double[] {0.25}).tree(0, root).build();
         assertThat(score(trees, 0, 0.49999997f, 0, 0)[0]).isEqualTo(-0.75);
@@ -57,7 +57,7 @@ class TreesTest {
         for (int deepest = 0; deepest <= 6; deepest++) {
             Trees.Builder builder = Trees.builder(COLUMNS, new double[] {0.5, -0.5, 0.25});
             for (int i = 0; i < 100; i++) {
-                // Of the last output shallow ones only, which are grafted upon each other.
+                // The last output has only shallow trees, which get merged.
                 builder.tree(i % 3, randomTree(random, i % 3 == 2 ? Math.min(2, deepest) : deepest));
             }
             Trees trees = builder.build();
@@ -76,9 +76,9 @@ class TreesTest {
         }
     }
 
-    /** An output whose columns are the same in all rows is found once, and only then. */
+    /** An output is computed once per batch only if its columns are equal in all rows. */
     @Test
-    void whatIsTheSameInAllRowsScoresAsOneByOne() {
+    void constantColumnsScoreAsOneByOne() {
         Random random = new Random(15);
         Trees.Builder builder = Trees.builder(COLUMNS, new double[] {0.5, -0.5});
         for (int i = 0; i < 60; i++) {
@@ -87,7 +87,7 @@ class TreesTest {
         }
         Trees trees = builder.build();
         Trees.Scratch scratch = new Trees.Scratch(4, 2);
-        // The first output asks for columns 0 to 2, the second for 1 to 3.
+        // The first output uses columns 0 to 2, and the second 1 to 3.
         for (int varied = 0; varied < 4; varied++) {
             for (int count = 1; count <= BitSlicedTrees.ROWS; count++) {
                 float[][] rows = new float[count][];
@@ -105,7 +105,7 @@ class TreesTest {
     }
 
     @Test
-    void numbersAtTheEdgesGoTheSameWayInMany() {
+    void boundaryValuesFollowTheSameBranchInBatches() {
         Trees.Builder builder = Trees.builder(List.of("a"), new double[] {0});
         float[] edges = {Float.NEGATIVE_INFINITY, -1, -0.0f, Float.MIN_VALUE, 1, Float.POSITIVE_INFINITY};
         for (int i = 0; i < edges.length; i++) {
@@ -146,7 +146,7 @@ class TreesTest {
     }
 
     @Test
-    void ensemblesCanBePutSideBySide() {
+    void ensemblesCanBeCombined() {
         Random random = new Random(13);
         Trees one = Trees.builder(COLUMNS, new double[] {0.5})
                 .tree(0, randomTree(random, 5))
@@ -166,7 +166,7 @@ class TreesTest {
     }
 
     @Test
-    void aColumnThatIsNotAskedContributesNothing() {
+    void anUnusedColumnContributesNothing() {
         Node root = new Split(1, 0.5f, false, new Leaf(-1, 3), new Leaf(2, 1));
         Trees trees = Trees.builder(COLUMNS, new double[] {0}).tree(0, root).build();
         double[] contributions = new double[4];
@@ -175,7 +175,7 @@ class TreesTest {
         assertThat(contributions).containsExactly(0, 2.25, 0, 0);
     }
 
-    /** A model file may hold them; nobody trains such. */
+    /** Training never produces these, but a model file may contain them. */
     @Test
     void treesOfAnyDepthAndAnyNumberOfLeavesAreScored() {
         TreeNodes.Builder deep = new TreeNodes.Builder(COLUMNS, new double[] {0});
@@ -200,7 +200,7 @@ class TreesTest {
     }
 
     @Test
-    void whatCannotBeIsRefused() {
+    void invalidTreesAreRejected() {
         Trees.Builder builder = Trees.builder(COLUMNS, new double[] {0});
         assertThatThrownBy(() -> builder.tree(1, new Leaf(0, 1))).hasMessageContaining("output 1 of 1");
         assertThatThrownBy(() -> builder.tree(0, new Leaf(Float.NaN, 1))).hasMessageContaining("NaN");

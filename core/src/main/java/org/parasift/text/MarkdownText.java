@@ -9,14 +9,13 @@ import java.util.List;
  * emphasis. List markers are kept, because plain text has them too.
  */
 public final class MarkdownText {
-    /** Text without any of these has no marks. */
+    /** Text without these characters has no Markdown syntax, except links. */
     private static final String SIGNS = "*_\\#";
 
-    /** In place of a mark that is taken out. */
+    /** Marks a character for removal. */
     private static final char GONE = 0;
 
-    /** Chars of the longest target of a link. */
-    private static final int LONGEST_TARGET = 4000;
+    private static final int MAX_TARGET_LENGTH = 4000;
 
     private MarkdownText() {}
 
@@ -48,7 +47,7 @@ public final class MarkdownText {
         return changed ? new Article(article.id(), text.toString(), plain) : article;
     }
 
-    /** The line without the marks of Markdown; as it is where nothing else would be left. */
+    /** Removes the Markdown syntax from a line, unless that would leave it empty. */
     static String plain(String line) {
         if (isPlain(line)) {
             return line;
@@ -78,7 +77,7 @@ public final class MarkdownText {
             return false;
         }
         int[] closings = closings(line);
-        int[] open = new int[line.length()]; // how many letters and digits stood before each open bracket
+        int[] open = new int[line.length()]; // the value of `outside` at each open bracket
         int depth = 0;
         int outside = 0;
         boolean any = false;
@@ -89,7 +88,7 @@ public final class MarkdownText {
             } else if (c == ']' && depth > 0) {
                 int before = open[--depth];
                 int end = i + 1 < line.length() && line.charAt(i + 1) == '(' ? closings[i + 1] : -1;
-                if (end > 0 && end - i - 2 <= LONGEST_TARGET) {
+                if (end > 0 && end - i - 2 <= MAX_TARGET_LENGTH) {
                     outside = before;
                     any = true;
                     i = end;
@@ -110,7 +109,7 @@ public final class MarkdownText {
         return text.indexOf(']') < 0 || !text.contains("](");
     }
 
-    /** Where the words of a heading begin, behind up to six signs and a space; 0 if the line is none. */
+    /** Returns the offset after a heading's prefix of up to six hash signs and a space, or 0 if there is none. */
     private static int heading(String line) {
         int marks = 0;
         while (marks < 6 && line.startsWith("#", marks)) {
@@ -121,11 +120,11 @@ public final class MarkdownText {
 
     private static String withoutMarks(String line, int from) {
         char[] kept = new char[line.length()];
-        int[] open = new int[8]; // where in kept the text of each open bracket begins
+        int[] open = new int[8]; // the position in `kept` of each open bracket
         int depth = 0;
         int size = 0;
         int[] closings = closings(line);
-        int starCloses = -1; // where the last emphasis by one star ends; the line's length if one has no end
+        int starCloses = -1; // the end of the last single-asterisk emphasis, or the line's length if unclosed
         for (int i = from; i < line.length(); i++) {
             char c = line.charAt(i);
             char next = i + 1 < line.length() ? line.charAt(i + 1) : ' ';
@@ -136,7 +135,7 @@ public final class MarkdownText {
             } else if (c == ']' && depth > 0) {
                 int begin = open[--depth];
                 int end = next == '(' ? closings[i + 1] : -1;
-                if (end < 0 || end - i - 2 > LONGEST_TARGET) {
+                if (end < 0 || end - i - 2 > MAX_TARGET_LENGTH) {
                     kept[size++] = c;
                 } else {
                     kept[begin] = GONE;
@@ -168,10 +167,10 @@ public final class MarkdownText {
         return new String(kept, 0, left);
     }
 
-    /** For each opening parenthesis where it is closed; -1 if it is not. */
+    /** Returns the position of the match for each opening parenthesis, or -1 if it is unclosed. */
     private static int[] closings(String line) {
         int[] closings = new int[line.length()];
-        int open = -1; // the innermost; until it is closed it holds the one around it
+        int open = -1; // the innermost open parenthesis; its entry links to the enclosing one
         for (int i = 0; i < line.length(); i++) {
             char c = line.charAt(i);
             if (c == '(') {
@@ -191,7 +190,7 @@ public final class MarkdownText {
         return closings;
     }
 
-    /** The next star after which emphasis ends; the line's length if there is none. */
+    /** Returns the position of the next asterisk that closes emphasis, or the line's length. */
     private static int closing(String line, int from) {
         int i = from;
         while (i < line.length() && (line.startsWith("**", i) || line.charAt(i) != '*' || !closes(line, i))) {
@@ -200,12 +199,12 @@ public final class MarkdownText {
         return Math.min(i, line.length());
     }
 
-    /** Whether emphasis can begin with the mark at {@code i}: before a word, not within one. */
+    /** Tests whether the delimiter at {@code i} can open emphasis: before text, and not inside a word. */
     private static boolean opens(String line, int i) {
         return !isWord(line, i - 1) && i + 1 < line.length() && !Character.isWhitespace(line.charAt(i + 1));
     }
 
-    /** Whether emphasis can end with the mark at {@code i}: after text, not within a word. */
+    /** Tests whether the delimiter at {@code i} can close emphasis: after text, and not inside a word. */
     private static boolean closes(String line, int i) {
         return !isWord(line, i + 1) && !Character.isWhitespace(line.charAt(i - 1));
     }

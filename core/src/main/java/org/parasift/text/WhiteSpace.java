@@ -13,19 +13,7 @@ final class WhiteSpace {
 
     /** Tests for any whitespace, including no-break spaces, and for invisible characters. */
     static boolean isBlank(char c) {
-        return c <= ' ' || (c >= NEXT_LINE && (isSpace(c) || isInvisible(c)));
-    }
-
-    /** Tests for the space and separator characters outside ASCII. */
-    private static boolean isSpace(char c) {
-        return c == '\u00A0'
-                || c == '\u1680'
-                || (c >= '\u2000' && c <= '\u200A')
-                || c == '\u2028'
-                || c == '\u2029'
-                || c == '\u202F'
-                || c == '\u205F'
-                || c == '\u3000';
+        return c <= ' ' || (c >= NEXT_LINE && (Character.isSpaceChar(c) || isInvisible(c)));
     }
 
     /** Tests for soft hyphens, directional marks, joiners, zero-width spaces and the byte order mark. */

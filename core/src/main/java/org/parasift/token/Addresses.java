@@ -200,12 +200,11 @@ final class Addresses {
         return wordClass == WordClass.EXTEND || wordClass == WordClass.ZWJ;
     }
 
-    /** Tests for an underscore, or a letter or digit of any script. */
     private static boolean isWordBefore(char[] chars, int from, int at) {
         return at > from && isWord(Character.codePointBefore(chars, at, from));
     }
 
-    /** A letter or digit of any script, or an underscore. */
+    /** Tests for an underscore, or a letter or digit of any script. */
     private static boolean isWord(int codePoint) {
         return codePoint == '_' || has(codePoint, LETTERS | Content.DIGIT);
     }

@@ -60,7 +60,7 @@ final class BlockScanner {
             long r = 0;
             long s = 0;
             int rest = to - base;
-            if (rest <= 32) { // the end of every second paragraph: 4 % faster on ScriptsBench's texts
+            if (rest <= 32) { // true for the end of half of all paragraphs; 4% faster in ScriptsBench
                 for (int i = base; i < base + 16; i++) {
                     p = p >>> 1 | scan[chars[i]];
                     q = q >>> 1 | scan[chars[i + 16]];
@@ -73,7 +73,7 @@ final class BlockScanner {
                     s = s >>> 1 | scan[chars[i + 48]];
                 }
             }
-            // Each has four masks of 16 chars; put together, they are four masks of 64.
+            // Each value holds four 16-bit masks. Combine them into four 64-bit masks.
             long evenAb = (p & HALF) | (r << 32);
             long oddAb = (q & HALF) | (s << 32);
             long evenCd = (p >>> 32) | (r & ~HALF);
@@ -91,7 +91,7 @@ final class BlockScanner {
             long complex = 0;
             long hangul = 0;
             long otherLetters = 0;
-            // Few blocks have a connector, a mark, Hangul, Hebrew or a complex char.
+            // Few blocks contain a connector, a mark, Hangul, Hebrew or a complex character.
             if ((((a & b) | ((a | b) & d)) & inside) != 0) {
                 long special = word & d; // letters of Hangul and Hebrew, and marks
                 long hebrew = special & ~a;
@@ -101,8 +101,8 @@ final class BlockScanner {
                 blank &= ~quotes;
                 word |= quotes;
                 complex = a & b & c & inside;
-                // For the machine, too: a quote that joins without a letter behind it, a mark on no letter or on one
-                // that quotes join.
+                // Also leave to the state machine: an apostrophe after Hebrew with no letter following it, and a mark
+                // that does not follow a non-Hebrew letter.
                 complex |= among(hebrew << 1 & ~(letter >>> 1) & inside, chars, base, '\'');
                 complex |= special & a & b & ~((letter & ~hebrew) << 1);
                 letter &= ~complex;
@@ -133,8 +133,8 @@ final class BlockScanner {
             int first = row;
             row += Long.bitCount(starts);
             int origin = base + shift;
-            // Eight at a time, some of them overwritten later: a loop that ends with the last bit is
-            // mispredicted in every block: 1266 MB/s of ASCII news in place of 1087.
+            // Write eight at a time and overwrite the excess later. A loop that stops at the last bit is
+            // mispredicted in every block: 1087 MB/s on ASCII news, against 1266 MB/s with this one.
             for (int at = 2 * first; at < 2 * row; at += 8) {
                 for (int i = 0; i < 8; i++) {
                     bounds[at + i] = origin + Long.numberOfTrailingZeros(edges);

@@ -54,11 +54,7 @@ final class Characters {
 
     private static final char[] BLOCKS;
 
-    /**
-     * A hash table from {@code first << 16
-     *
-     * second} to the composed character, excluding Hangul.
-     */
+    /** A hash table from {@code first << 16 | second} to the composed character, excluding Hangul. */
     static final int[] PAIRS = new int[1 << 12];
 
     private static final char[] COMPOSED = new char[PAIRS.length];
@@ -106,11 +102,7 @@ final class Characters {
         }
     }
 
-    /**
-     * Returns {@code content << 5
-     *
-     * class} with {@link #COMPLEX}. An unpaired surrogate is OTHER without content.
-     */
+    /** Returns {@code content << 5 | class} with {@link #COMPLEX}. An unpaired surrogate is OTHER without content. */
     static int properties(int codePoint) {
         if (codePoint < 0x10000) {
             int properties = BMP[codePoint];
@@ -202,7 +194,7 @@ final class Characters {
         char[] blockOf = BLOCK_OF;
         char[] blocks = new char[blockOf.length << 8];
         int count = 0;
-        int[] uniform = new int[palette.length]; // of each index the block + 1 that has nothing else
+        int[] uniform = new int[palette.length]; // for each index, its uniform block plus 1
         for (int block = 0; block < blockOf.length; block++) {
             int start = bmp.length + (block << 8);
             int end = start + 256;

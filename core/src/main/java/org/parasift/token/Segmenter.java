@@ -1,6 +1,5 @@
 package org.parasift.token;
 
-import java.util.Arrays;
 import java.util.Set;
 
 /**
@@ -203,31 +202,5 @@ final class Segmenter {
             int stop = into.end(row) - shift;
             into.hashes[row] = pairsFold ? TokenHash.of(chars, start, stop) : TokenHash.ofBmp(chars, start, stop);
         }
-    }
-
-    /** Returns all boundaries, including both ends of the text and those around whitespace and punctuation. */
-    int[] boundaries(String text) {
-        int[] found = new int[text.length() + 1];
-        int count = 0;
-        int row = WordBreakTable.START;
-        int openAt = 0;
-        int i = 0;
-        while (i <= text.length()) {
-            int codePoint = i == text.length() ? -1 : text.codePointAt(i);
-            int wordClass =
-                    codePoint < 0 ? WordClass.EDGE.ordinal() : Characters.properties(codePoint) & Characters.CLASS_MASK;
-            int entry = table[row | wordClass];
-            if ((entry & WordBreakTable.BREAK_OPEN) != 0) {
-                found[count++] = openAt;
-            }
-            if ((entry & WordBreakTable.BREAK) != 0) {
-                found[count++] = i;
-            } else if ((entry & WordBreakTable.OPEN) != 0) {
-                openAt = i;
-            }
-            row = entry >>> WordBreakTable.NEXT_SHIFT;
-            i += codePoint < 0 ? 1 : Character.charCount(codePoint);
-        }
-        return Arrays.copyOf(found, count);
     }
 }

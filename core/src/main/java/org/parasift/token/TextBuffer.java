@@ -135,9 +135,7 @@ final class TextBuffer {
      * Decodes UTF-8 into the start of the buffer until it is full or the input ends. The JDK's vectorized decoder
      * handles the ASCII prefix; the rest is decoded one character at a time, and its byte offsets are recorded.
      *
-     * @return {@code chars << 32
-     *
-     * the offset after the last byte read}
+     * @return the number of characters in the high 32 bits, and the offset after the last byte read in the low 32
      */
     long decode(byte[] utf8, int start, int end) {
         int room = capacity() - 1;

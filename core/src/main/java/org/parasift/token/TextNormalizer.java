@@ -28,7 +28,7 @@ final class TextNormalizer {
     private static final int TAILS = 28;
     private static final char FIRST_SYLLABLE = '\uAC00';
 
-    /** Whether a character may be removed or composed with the previous one. */
+    /** Flags the characters that may be removed or composed with the previous one. */
     private static final boolean[] MARK = new boolean[0x10000];
 
     static {
@@ -106,7 +106,6 @@ final class TextNormalizer {
         return i;
     }
 
-    /** Normalizes a text. */
     static String normalize(String text) {
         char[] chars = text.toCharArray();
         int end = normalize(chars, 0, chars.length, null);
@@ -136,7 +135,7 @@ final class TextNormalizer {
         if (mark == JOINER || mark == NON_JOINER) {
             return isUnjoinedLetter(before) && isUnjoinedLetter(behind);
         }
-        // What follows a joiner belongs to an emoji; half a surrogate pair must not find another half.
+        // A character after a joiner belongs to an emoji, and removal must not create a surrogate pair.
         return isFormat(mark) && before != JOINER && !Character.isHighSurrogate(before);
     }
 

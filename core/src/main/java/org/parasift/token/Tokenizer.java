@@ -42,14 +42,12 @@ public final class Tokenizer {
     private static final Map<Set<Tailoring>, Tokenizer> TAILORED = new ConcurrentHashMap<>();
 
     private final Set<Tailoring> tailorings;
-    private final Segmenter segmenter;
     private final PieceTokenizer pieces;
 
     /** Builds the tables. {@link #with} caches the result for each set of tailorings. */
     Tokenizer(Set<Tailoring> tailorings) {
         this.tailorings = tailorings;
-        this.segmenter = new Segmenter(tailorings);
-        this.pieces = new PieceTokenizer(segmenter);
+        this.pieces = new PieceTokenizer(new Segmenter(tailorings));
     }
 
     /** {@return the tokenizer that follows UAX #29 without tailorings} */
@@ -155,15 +153,6 @@ public final class Tokenizer {
     /** {@return a new cursor, for use by one thread} */
     public TokenCursor cursor() {
         return new TokenCursor(pieces);
-    }
-
-    /**
-     * Returns all word boundaries, including both ends of the text and those around whitespace and punctuation; an
-     * empty text has none. Only the HYPHEN and ACCENT_APOSTROPHE tailorings affect boundaries. This method is for
-     * conformance tests and is much slower than {@link #tokenize}.
-     */
-    int[] boundaries(String text) {
-        return text.isEmpty() ? new int[0] : segmenter.boundaries(text);
     }
 
     /**

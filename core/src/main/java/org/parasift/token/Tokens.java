@@ -99,15 +99,11 @@ public final class Tokens {
 
     /** Adds the token in a range of characters, with {@code shift} added to its offsets. */
     void add(char[] chars, int start, int end, TokenKind kind, int shift) {
-        add(start + shift, end + shift, (byte) kind.ordinal(), hashed ? TokenHash.of(chars, start, end) : 0);
-    }
-
-    void add(int start, int end, byte kind, long hash) {
         reserve(1);
-        bounds[2 * size] = start;
-        bounds[2 * size + 1] = end;
-        kinds[size] = kind;
-        hashes[size] = hash;
+        bounds[2 * size] = start + shift;
+        bounds[2 * size + 1] = end + shift;
+        kinds[size] = (byte) kind.ordinal();
+        hashes[size] = hashed ? TokenHash.of(chars, start, end) : 0;
         size++;
     }
 

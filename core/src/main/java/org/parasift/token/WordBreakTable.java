@@ -30,11 +30,7 @@ final class WordBreakTable {
 
     static final int NEXT_SHIFT = 4;
 
-    /**
-     * The length of a row. Entries are indexed by {@code row
-     *
-     * class}.
-     */
+    /** The length of a row. Entries are indexed by {@code row | class}. */
     static final int ROW = 32;
 
     /** The initial state. */
@@ -42,7 +38,7 @@ final class WordBreakTable {
 
     private WordBreakTable() {}
 
-    /** {@code table[row | class] = nextRow << NEXT_SHIFT | actions}, a row being a state times {@link #ROW}. */
+    /** Builds {@code table[row | class] = nextRow << NEXT_SHIFT | actions}, where a row is a state times ROW. */
     static int[] derive(Set<Tailoring> tailorings) {
         return new Derivation(new WordBreakRules(tailorings)).table();
     }
@@ -107,7 +103,7 @@ final class WordBreakTable {
             }
             Left after = left.then(right);
             State next = new State(after, null, WordClass.EDGE);
-            // No switch: it would make a class of its own.
+            // An enum switch would generate an extra class.
             Answer answer = answer(left, right);
             if (answer == Answer.YES) {
                 actions |= BREAK;
@@ -129,7 +125,7 @@ final class WordBreakTable {
 
         /** Decides whether there is a boundary, if that is possible without lookahead. */
         private Answer answer(Left left, WordClass right) {
-            if (!right.isMid()) { // no other class makes a rule ask for the next character
+            if (!right.isMid()) { // no other class needs lookahead
                 return rules.breaks(left, right, WordClass.EDGE) ? Answer.YES : Answer.NO;
             }
             boolean yes = false;

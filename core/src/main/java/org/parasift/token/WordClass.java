@@ -5,7 +5,7 @@ package org.parasift.token;
  * ALetter, and two classes for tailorings. The order matches the data file.
  */
 enum WordClass {
-    /** Stands for the start and the end of the text. */
+    /** The start or end of the text. */
     EDGE,
     OTHER,
     CR,
@@ -28,11 +28,11 @@ enum WordClass {
     W_SEG_SPACE,
     /** Extended_Pictographic, otherwise Other. */
     PICTOGRAPH,
-    /** Extended_Pictographic and ALetter, as the circled M. */
+    /** Extended_Pictographic and ALetter, such as the circled M. */
     LETTER_PICTOGRAPH,
-    /** The hyphens; Other to the strict rules. */
+    /** Hyphens, which are Other in the standard rules. */
     HYPHEN,
-    /** Acute accent and backtick; Other to the strict rules. */
+    /** The acute accent and backtick, which are Other in the standard rules. */
     ACCENT;
 
     private static final WordClass[] CLASSES = values();

@@ -15,14 +15,14 @@ class MarkdownFuzzTest {
         for (Paragraph paragraph : article.paragraphs()) {
             String before = article.text(paragraph);
             String after = plain.text(plain.paragraphs().get(paragraph.index()));
-            if (after.isBlank() || !isLeft(after, before)) {
+            if (after.isBlank() || !isSubsequence(after, before)) {
                 throw new AssertionError("'" + before + "' became '" + after + "'");
             }
         }
     }
 
-    /** Whether a text is what is left of another when some of its chars are taken out. */
-    private static boolean isLeft(String after, String before) {
+    /** Tests whether a text is a subsequence of another. */
+    private static boolean isSubsequence(String after, String before) {
         int at = 0;
         for (int i = 0; i < after.length(); i++) {
             at = before.indexOf(after.charAt(i), at) + 1;

@@ -35,7 +35,7 @@ class MarkdownTextTest {
                 "[never closed](https://example.org | [never closed](https://example.org",
                 "'' | ''"
             })
-    void marksGoAndWordsStay(String marked, String plain) {
+    void removesSyntaxAndKeepsWords(String marked, String plain) {
         assertThat(MarkdownText.plain(marked)).isEqualTo(plain);
     }
 
@@ -48,7 +48,7 @@ class MarkdownTextTest {
                 "#### [Home](/) > [World](/world)",
                 "[ ](https://example.org)"
             })
-    void linesOfNothingButLinks(String line) {
+    void detectsLinesOfLinks(String line) {
         assertThat(MarkdownText.isLinks(line)).isTrue();
     }
 
@@ -88,16 +88,16 @@ class MarkdownTextTest {
     }
 
     @Test
-    void plainArticleIsReturnedAsItIs() {
+    void plainArticleIsReturnedUnchanged() {
         for (String prose : List.of("Prose.", "Prose [of a kind], 3 * 4.")) {
             Article article = Article.of("a", List.of("A title", prose));
             assertThat(MarkdownText.plain(article)).isSameAs(article);
         }
     }
 
-    /** What is longer is text that happens to stand in parentheses. */
+    /** Anything longer is ordinary text in parentheses. */
     @Test
-    void targetsOfLinksHaveUpTo4000Chars() {
+    void linkTargetsAreLimitedTo4000Chars() {
         String longest = "[a](" + "x".repeat(4000) + ")";
         assertThat(MarkdownText.plain(longest)).isEqualTo("a");
         assertThat(MarkdownText.isLinks(longest)).isTrue();
@@ -107,7 +107,7 @@ class MarkdownTextTest {
     }
 
     @Test
-    void manyOpenBracketsTakeNoLongerThanTheirNumber() {
+    void handlesManyOpenBrackets() {
         String line = "[".repeat(200_000) + "](x)".repeat(200_000);
         assertThat(MarkdownText.plain(line)).isEqualTo(line);
         String open = "[a](".repeat(200_000);

@@ -43,9 +43,9 @@ class ParagraphSplitterTest {
                 .isEqualTo(article.text(p).length()));
     }
 
-    /** In hexadecimal: control characters, spaces of all widths, soft hyphen, marks of direction, joiners, byte order mark. */
+    /** Covers control characters, spaces of all widths, the soft hyphen, directional marks, joiners and the BOM. */
     @Test
-    void theseCharsAreBlankAndEndLines() {
+    void recognizesWhitespaceAndLineTerminators() {
         assertThat(chars(c -> ParagraphSplitter.trim(String.valueOf(c)).isEmpty()))
                 .isEqualTo("0-20 85 a0 ad 34f 61c 1680 180e 2000-200f 2028-202f 205f-206f 3000 feff");
         assertThat(chars(ParagraphSplitter::isLineEnd)).isEqualTo("a-d 85 2028-2029");
@@ -79,7 +79,7 @@ class ParagraphSplitterTest {
     }
 
     @Test
-    void anEmptyParagraphStandsAlone() {
+    void anEmptyParagraphMustBeTheOnlyOne() {
         assertThat(new Article("x", "", List.of(new Paragraph(0, 0, 0, 0))).text(0))
                 .isEmpty();
         List<Paragraph> two = List.of(new Paragraph(0, 0, 0, 0), new Paragraph(1, 0, 1, 2));

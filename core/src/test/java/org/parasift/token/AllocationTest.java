@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
-/** Nothing is allocated once the columns have grown, whatever the text and the form it comes in. */
+/** Covers every input type and a range of texts. */
 @Tag("slow")
 class AllocationTest {
     private static final int RUNS = 100;
@@ -26,7 +26,7 @@ class AllocationTest {
                 "漢字 かな 👩🏽‍🚀 e\u0301 \uD800 ",
                 "see https://x.org/a?b=c or a.b@c.org #Iran, U.S. "
             })
-    void nothingIsAllocatedOnceTheColumnsHaveGrown(String part) throws ReflectiveOperationException {
+    void warmBuffersDoNotAllocate(String part) throws ReflectiveOperationException {
         String text = part.repeat(100); // longer than the window
         char[] chars = text.toCharArray();
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -59,17 +59,20 @@ class AllocationTest {
         }
     }
 
-    /** The measure itself sees a small object in every run. */
+    /** Checks that the measurement detects one small object per run. */
     @ParameterizedTest
     @ValueSource(ints = {3, 17})
-    void whatIsAllocatedIsSeen(int length) throws ReflectiveOperationException {
+    void allocationsAreDetected(int length) throws ReflectiveOperationException {
         SplittableRandom random = new SplittableRandom(length);
         byte[][] keep = new byte[RUNS][];
         assertThat(bytesPerRun(() -> keep[random.nextInt(RUNS)] = new byte[length]))
                 .isGreaterThanOrEqualTo(length);
     }
 
-    /** After warming up, in the best of some tries: the compiler works beside us. By reflection, for no module here reads java.management. */
+    /**
+     * Takes the best of several tries after warm-up, because the JIT compiler runs concurrently. Uses reflection
+     * because this module does not read java.management.
+     */
     private static long bytesPerRun(Runnable run) throws ReflectiveOperationException {
         Object threads = Class.forName("java.lang.management.ManagementFactory")
                 .getMethod("getThreadMXBean")

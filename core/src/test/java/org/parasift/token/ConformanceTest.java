@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Compares word boundaries with Unicode's test file and with ICU4J. */
 class ConformanceTest {
     private static final BreakIterator ICU = strictIcu();
+    private static final int[] TABLE = WordBreakTable.derive(Set.of());
 
     private final Tokenizer tokenizer = new Tokenizer(Set.of());
     private final SlowTokenizer slow = new SlowTokenizer(Set.of());
@@ -53,7 +54,7 @@ class ConformanceTest {
         assertThat(slow.boundaries(text.toString())).as(example).isEqualTo(expected);
     }
 
-    /** The table's boundaries and the tokens of all scanners together; -Plong for the longer run, -Dparasift.seed=N for another. */
+    /** Checks the table and both scanners. Use -Plong for a longer run and -Dparasift.seed=N for another seed. */
     @Test
     void boundariesAndTokensEqualThoseOfIcuOnRandomText() {
         long seed = Long.getLong("parasift.seed", 17);
@@ -63,7 +64,7 @@ class ConformanceTest {
             String text = run % 50 == 0
                     ? RandomText.mixed(random, 200)
                     : run % 5 == 0 ? RandomText.script(random, 20) : RandomText.hard(random, 12);
-            int[] found = tokenizer.boundaries(text);
+            int[] found = tableBoundaries(text);
             int[] expected = boundaries(ICU, text, found.length + 1);
             if (!Arrays.equals(found, expected)) {
                 assertThat(found)
@@ -98,7 +99,7 @@ class ConformanceTest {
         return Content.isToken(content) != 0;
     }
 
-    /** ICU's own rules less its departures from the standard: dictionaries for Asian scripts, and the colon. */
+    /** Returns ICU's rules without its deviations from the standard: Asian dictionaries and the colon. */
     private static BreakIterator strictIcu() {
         String rules = BreakIterator.getWordInstance(ULocale.ROOT).toString();
         String strict = rules.replaceAll("\\$(Extend)=[^;]*;", "\\$$1=[\\\\p{Word_Break=$1}];")
@@ -126,6 +127,35 @@ class ConformanceTest {
     }
 
     private List<Integer> boundaries(String text) {
-        return Arrays.stream(tokenizer.boundaries(text)).boxed().toList();
+        return Arrays.stream(tableBoundaries(text)).boxed().toList();
+    }
+
+    /** Runs the transition table and returns all boundaries, including those around whitespace and punctuation. */
+    private static int[] tableBoundaries(String text) {
+        if (text.isEmpty()) {
+            return new int[0];
+        }
+        int[] found = new int[text.length() + 1];
+        int count = 0;
+        int row = WordBreakTable.START;
+        int openAt = 0;
+        int i = 0;
+        while (i <= text.length()) {
+            int codePoint = i == text.length() ? -1 : text.codePointAt(i);
+            int wordClass =
+                    codePoint < 0 ? WordClass.EDGE.ordinal() : Characters.properties(codePoint) & Characters.CLASS_MASK;
+            int entry = TABLE[row | wordClass];
+            if ((entry & WordBreakTable.BREAK_OPEN) != 0) {
+                found[count++] = openAt;
+            }
+            if ((entry & WordBreakTable.BREAK) != 0) {
+                found[count++] = i;
+            } else if ((entry & WordBreakTable.OPEN) != 0) {
+                openAt = i;
+            }
+            row = entry >>> WordBreakTable.NEXT_SHIFT;
+            i += codePoint < 0 ? 1 : Character.charCount(codePoint);
+        }
+        return Arrays.copyOf(found, count);
     }
 }

@@ -24,16 +24,18 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
-/** Every way to the tokens gives those of the slow reference: -Dparasift.differential=N for more, -Dparasift.seed=N. */
+/**
+ * Compares all fast paths with the reference tokenizer. Configure with -Dparasift.differential=N and -Dparasift.seed=N.
+ */
 class FastPathTest {
     private static final long SEED = Long.getLong("parasift.seed", 29);
     private static final int RUNS = Integer.getInteger("parasift.differential", 1_000_000) / 5;
 
-    /** Every length is tried, but in short runs. */
+    /** Short runs skip some lengths. */
     private static final int LENGTH_STEP = 1 + 12_000 / RUNS;
 
     @Test
-    void tokensEqualTheSlowOnesOnRandomTextUnderEveryTailoring() {
+    void randomTextMatchesTheReferenceUnderEveryTailoring() {
         SplittableRandom random = new SplittableRandom(SEED);
         for (int bits = 0; bits < 16; bits++) {
             Tokenizer tokenizer = new Tokenizer(tailorings(bits));
@@ -45,9 +47,9 @@ class FastPathTest {
         }
     }
 
-    /** Alphabets beyond ASCII on the strict fast path, one after another through the same columns; half of them hashed. */
+    /** Runs non-ASCII alphabets through the untailored fast path with reused buffers, hashing half of them. */
     @Test
-    void plainWordsOfManyScriptsEqualTheSlowOnes() {
+    void plainWordsOfManyScriptsMatchTheReference() {
         SplittableRandom random = new SplittableRandom(SEED);
         SlowTokenizer slow = new SlowTokenizer(Set.of());
         Tokens reused = new Tokens();
@@ -68,7 +70,7 @@ class FastPathTest {
         }
     }
 
-    /** A text without a place to cut it is held whole; scripts that the blocks do not know are cut at white space. */
+    /** Text without a cut point is buffered whole. Scripts that the block scanner skips are cut at whitespace. */
     @ParameterizedTest
     @ValueSource(strings = {"한국어 문장입니다.\n", "עברית.\n", "汉字文本。\r\n", "แม่น้ำ ", "मिलती है "})
     void longTextsOfAllScriptsPassThroughASmallBuffer(String line) {
@@ -116,7 +118,7 @@ class FastPathTest {
                 .isInstanceOf(IndexOutOfBoundsException.class);
     }
 
-    /** A short text is moved over more than two blocks of 64 chars, behind and before other text of every length. */
+    /** Shifts a short text across more than two 64-character blocks, with padding of every length on both sides. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -152,7 +154,7 @@ class FastPathTest {
                 "हिन्दी",
                 "٣"
             })
-    void everyAlignmentAndLengthEqualsTheSlowOne(String part) {
+    void everyAlignmentAndLengthMatchesTheReference(String part) {
         Set<Tailoring> tailorings = EnumSet.of(Tailoring.HYPHEN, Tailoring.ABBREVIATION);
         Tokenizer tokenizer = Tokenizer.with(tailorings);
         SlowTokenizer slow = new SlowTokenizer(tailorings);
@@ -174,7 +176,7 @@ class FastPathTest {
     }
 
     @Test
-    void plainTextOfEveryLengthEqualsTheSlowOne() {
+    void plainTextOfEveryLengthMatchesTheReference() {
         SlowTokenizer slow = new SlowTokenizer(Set.of());
         String text = "It wasn't said on 5 May: l'été, où Эксперты ждали; 3,000 left. ".repeat(4);
         for (int length = 0; length < text.length(); length++) {
@@ -182,9 +184,9 @@ class FastPathTest {
         }
     }
 
-    /** Columns have room for as many tokens as chars allow. */
+    /** The buffers must hold the maximum number of tokens for a text's length. */
     @Test
-    void shortestWordsEqualTheSlowOnes() {
+    void shortestWordsMatchTheReference() {
         check(Tokenizer.standard(), new SlowTokenizer(Set.of()), "a ".repeat(3_000));
         Set<Tailoring> addresses = Set.of(Tailoring.ADDRESS);
         check(Tokenizer.with(addresses), new SlowTokenizer(addresses), "#a".repeat(300));
@@ -298,7 +300,7 @@ class FastPathTest {
     }
 
     @Test
-    void articleInOneGoEqualsItsParagraphsOneByOne() {
+    void wholeArticleMatchesItsSeparateParagraphs() {
         SplittableRandom random = new SplittableRandom(SEED);
         TokenizedArticle reused = new TokenizedArticle();
         for (int run = 0; run < Math.max(150, RUNS / 10); run++) {
@@ -326,7 +328,7 @@ class FastPathTest {
         }
     }
 
-    /** Paragraphs of a few chars, up to two chars apart. */
+    /** Creates paragraphs of a few characters, separated by up to two characters. */
     private static Article cutAnywhere(String text, SplittableRandom random) {
         List<Paragraph> paragraphs = new ArrayList<>();
         int start = random.nextInt(3);
@@ -338,7 +340,7 @@ class FastPathTest {
         return new Article("cut", text, paragraphs);
     }
 
-    /** Paragraphs, in brackets, that somebody else has cut: what stands between them, or beside them, joins nothing. */
+    /** Brackets mark paragraphs split by the caller. The text around them must not affect their tokens. */
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -375,7 +377,7 @@ class FastPathTest {
     }
 
     @Test
-    void reusedColumnsEqualFreshOnes() {
+    void reusedBuffersEqualFreshOnes() {
         SplittableRandom random = new SplittableRandom(SEED);
         Tokens reused = new Tokens();
         for (int run = 0; run < RUNS / 10; run++) {
@@ -391,7 +393,7 @@ class FastPathTest {
 
     @Test
     @Tag("slow")
-    void eightThreadsGiveWhatOneGives() throws InterruptedException, ExecutionException {
+    void eightThreadsMatchOneThread() throws InterruptedException, ExecutionException {
         Tokenizer tokenizer = Tokenizer.with(tailorings(15));
         SplittableRandom random = new SplittableRandom(SEED);
         List<String> texts = new ArrayList<>();

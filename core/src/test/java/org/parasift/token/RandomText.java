@@ -2,9 +2,9 @@ package org.parasift.token;
 
 import java.util.random.RandomGenerator;
 
-/** Texts that are hard to segment: few characters of every class, so that the rare rules meet each other often. */
+/** Generates texts that are hard to segment. A few characters of every class make the rare rules interact often. */
 final class RandomText {
-    /** Every Word_Break class, several of some, both planes, lone surrogates, and what the fast lanes care for. */
+    /** Covers every Word_Break class, supplementary characters, lone surrogates and the fast paths' special cases. */
     private static final String[] HARD = {
         "a",
         "B",
@@ -90,12 +90,12 @@ final class RandomText {
         "\u2167"
     };
 
-    /** What most text is made of. */
+    /** The most common characters. */
     private static final String[] PLAIN = {
         "a", "b", "S", "t", "o", "1", "2", " ", " ", " ", ".", ",", "'", "\u2019", "-"
     };
 
-    /** Letters of one script each, as they stand in books, and what stands between them. */
+    /** The letters and separators of one script each, as found in real text. */
     private static final String[] SCRIPTS = {
         "абвгдеёжзийклмнопрстуфхцчшщъыьэюяАБВГДЕЁЖЗЯЇїЄєҐґЉљЏџѲ",
         "αβγδεζηθικλμνξοπρσςτυφχψωΑΒΓΔΣΩάέήΐώϋ",
@@ -113,7 +113,7 @@ final class RandomText {
         "\u0482", "\u00D7", "\u00B5", "\u00B2"
     };
 
-    /** What addresses and abbreviations are made of. */
+    /** Fragments of addresses and abbreviations. */
     private static final String[] PARTS = {
         "U.S", "e.g.", "www.", "http://", "://", "bbc.com", ".", "/", "@", "#", "a", "(", ")", "-", "_", "5", "?q=",
         "ш", " "
@@ -129,7 +129,7 @@ final class RandomText {
         return text.toString();
     }
 
-    /** Mostly plain characters, now and then a hard one; the share differs from text to text. */
+    /** Returns mostly plain characters, with a fraction of hard ones that varies between texts. */
     static String mixed(RandomGenerator random, int maxCharacters) {
         StringBuilder text = new StringBuilder();
         int rarity = 2 + random.nextInt(100);
@@ -140,7 +140,9 @@ final class RandomText {
         return text.toString();
     }
 
-    /** Words of one script, of usual length, now and then a hard character; the longer texts fill several blocks. */
+    /**
+     * Returns words of typical length in one script, with occasional hard characters. Long texts span several blocks.
+     */
     static String script(RandomGenerator random, int maxWords) {
         StringBuilder text = new StringBuilder();
         String letters = SCRIPTS[random.nextInt(SCRIPTS.length)];
@@ -155,7 +157,7 @@ final class RandomText {
         return text.toString();
     }
 
-    /** For messages: the code points, in hexadecimal where they would not show. */
+    /** Formats code points for failure messages, using hexadecimal for invisible ones. */
     static String show(String text) {
         StringBuilder shown = new StringBuilder();
         text.codePoints().forEach(c -> shown.append(c > ' ' && c < 0x7F ? " " + (char) c : " %04X".formatted(c)));

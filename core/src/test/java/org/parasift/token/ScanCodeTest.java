@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the block scanner knows of chars. */
+/** Tests the block scanner's character classes. */
 class ScanCodeTest {
-    /** The code of a char, and whether a word begins with it behind a blank. */
+    /** Checks each character's code and whether it starts a word after whitespace. */
     @ParameterizedTest
     @CsvSource(quoteCharacter = '\0', textBlock = """
             a,      letter

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.token.WordBreakRules.Left;
 
-/** The reference: asks {@link WordBreakRules} at every place, looks ahead as far as it must, knows no table. */
+/** A reference tokenizer that applies {@link WordBreakRules} at every position, with full lookahead and no table. */
 final class SlowTokenizer {
     private final WordBreakRules rules;
     private final boolean addresses;
@@ -19,7 +19,7 @@ final class SlowTokenizer {
         abbreviations = tailorings.contains(Tailoring.ABBREVIATION);
     }
 
-    /** All boundaries, as {@link Tokenizer#boundaries}. */
+    /** Returns all boundaries, including those around whitespace and punctuation. */
     List<Integer> boundaries(String text) {
         List<Integer> found = new ArrayList<>();
         Left left = Left.START;
@@ -38,7 +38,7 @@ final class SlowTokenizer {
         return found;
     }
 
-    /** The tokens of the normalized text, their offsets those of the text. */
+    /** Returns the tokens of the normalized text, with offsets into the original. */
     List<Token> tokenize(String text) {
         char[] chars = text.toCharArray();
         int[] sources = new int[chars.length + 1];
@@ -104,7 +104,7 @@ final class SlowTokenizer {
         return (Characters.properties(c) >>> Characters.CONTENT_SHIFT & Content.LETTER) != 0;
     }
 
-    /** The hash as {@link TokenHash} defines it, in the words of the definition. */
+    /** Computes the hash directly from the definition of {@link TokenHash}. */
     static long hash(String folded) {
         boolean narrow = folded.chars().allMatch(c -> c < 0x100);
         int perWord = narrow ? 8 : 4;

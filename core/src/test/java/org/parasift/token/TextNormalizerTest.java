@@ -19,7 +19,7 @@ class TextNormalizerTest {
     private static final String TEXT = "Élève d’été à Noël: Ángela Merkel visitó Việt Nam. "
             + "Ёлки й їжак; Ελλάδα και Ευρώπη. 한국어 문장 がぎぐ. Troops didn't leave in 2003, U.S. officials said.";
 
-    /** A soft hyphen is ¬, a zero width space ¦, a non-joiner |, a mark of direction <. */
+    /** In the table, ¬ is a soft hyphen, ¦ a zero-width space, | a non-joiner and < a directional mark. */
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", textBlock = """
             geo¬poli¬tics          => geopolitics
@@ -30,7 +30,7 @@ class TextNormalizerTest {
             می|خواهم               => می|خواهم
             word¦!                 => word!
             """)
-    void marksThatNobodySeesAreTakenOut(String text, String expected) {
+    void invisibleCharactersAreRemoved(String text, String expected) {
         assertThat(TextNormalizer.normalize(real(text))).isEqualTo(real(expected));
     }
 
@@ -43,16 +43,16 @@ class TextNormalizerTest {
         assertThat(TextNormalizer.normalize(composed)).isSameAs(composed);
     }
 
-    /** Windows-1258 writes Vietnamese tones as marks behind letters that are composed otherwise. */
+    /** Windows-1258 encodes Vietnamese tones as combining marks after partly composed letters. */
     @Test
     void accentsAreComposedInAnyOrder() {
         assertThat(TextNormalizer.normalize("Vi\u00EA\u0323t e\u0302\u0323 e\u0323\u0302"))
                 .isEqualTo("Việt ệ ệ");
     }
 
-    /** A joiner behind a soft hyphen belongs to it, also where that one is taken out. */
+    /** A joiner after a soft hyphen is attached to it, even when the hyphen is removed. */
     @Test
-    void tokensBeginWithTheMarksThatWereTakenOutOfThem() {
+    void tokenOffsetsIncludeRemovedMarks() {
         String emoji = "\u00AD\n\u00AD\u200D\uD83D\uDE00";
         assertThat(Tokenizer.standard().tokenize(emoji))
                 .extracting(Token::start, Token::end)
@@ -60,13 +60,13 @@ class TextNormalizerTest {
     }
 
     @Test
-    void textWithoutMarksStaysAsItIs() {
+    void textWithoutMarksIsUnchanged() {
         String text = "\u212B \u2126 \uF900 \uFB2A ❤️ 👩🏽‍🚀 ½ ﬁ";
         assertThat(TextNormalizer.normalize(text)).isSameAs(text);
     }
 
     @Test
-    void marksAnywhereGiveTheSameWordsWhereTheyStand() {
+    void insertedMarksDoNotChangeTheWords() {
         SplittableRandom random = new SplittableRandom(SEED);
         String[] marks = {"\u00AD", "\u200B", "\u200E", "\u200F", "\u202C", "\u2060", "\uFEFF"};
         for (int run = 0; run < RUNS; run++) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the tokenizer promises, in tables. */
+/** Specifies the tokenizer's behaviour in tables. */
 class TokenizerTest {
     @ParameterizedTest
     @MethodSource("tableOfTokens")
@@ -83,7 +83,7 @@ class TokenizerTest {
                 .isEqualTo(kind);
     }
 
-    /** Without its kind many an address is a word like any other. */
+    /** Many addresses differ from ordinary words only in their kind. */
     @ParameterizedTest
     @CsvSource(delimiterString = "=>", quoteCharacter = '\0', textBlock = """
             bbc.com                => WORD
@@ -126,7 +126,7 @@ class TokenizerTest {
     }
 
     @Test
-    void tokenizersTellTheirTailorings() {
+    void tokenizersReportTheirTailorings() {
         Set<Tailoring> two = Set.of(Tailoring.ADDRESS, Tailoring.HYPHEN);
         assertThat(Tokenizer.with(two).tailorings()).isEqualTo(two);
         assertThat(Tokenizer.with(two)).hasToString("Tokenizer[HYPHEN, ADDRESS]");

@@ -13,11 +13,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Makes the file that {@link Characters} reads, from ICU4J's Unicode 17. */
+/** Generates the file that {@link Characters} reads from ICU4J's Unicode 17 data. */
 final class UnicodeTable {
     private static final int CODE_POINTS = Character.MAX_CODE_POINT + 1;
 
-    /** The first char that has a form of its own for a letter with an accent, and behind the last one but Hangul. */
+    /** The range of precomposed characters, excluding Hangul. */
     private static final char FIRST_COMPOSED = '\u00C0';
 
     private static final char COMPOSED_END = '\u3100';
@@ -91,8 +91,8 @@ final class UnicodeTable {
     }
 
     /**
-     * Adds the pairs that a char is composed of: less any one of its accents, and that accent. So U+1EC7, e with circumflex
-     * and dot below, is found whichever of them is already composed.
+     * Adds one pair for each accent of a character: the character without that accent, and the accent. U+1EC7 (e with
+     * circumflex and dot below) is then found whichever accent is already composed.
      */
     private static void addPairs(char c, Map<Integer, Character> pairs) {
         String whole = String.valueOf(c);

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class UnicodeTableTest {
     @Test
-    void fileIsWhatTheToolMakes() throws IOException {
+    void fileMatchesTheGenerator() throws IOException {
         byte[] made = UnicodeTable.make();
         if (Boolean.getBoolean("parasift.writeUnicodeTable")) {
             Files.write(Path.of("src/main/resources/org/parasift/token", Characters.FILE), made);
@@ -27,7 +27,7 @@ class UnicodeTableTest {
     }
 
     @Test
-    void everyCodePointIsReadBackAsItWasMade() {
+    void everyCodePointRoundTrips() {
         for (int c = 0; c <= Character.MAX_CODE_POINT; c++) {
             int expected = UnicodeTable.content(c) << Characters.CONTENT_SHIFT
                     | UnicodeTable.wordClass(c).ordinal();

@@ -6,9 +6,9 @@ import java.util.HexFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The first and last characters of each length, and what is just beside them (Unicode Standard, table 3-7). */
+/** Tests the first and last character of each length and their neighbours (Unicode Standard, table 3-7). */
 class Utf8Test {
-    /** Bytes, the character that they begin with, and how many of them it takes. */
+    /** Each case lists the bytes, their first character and its length in bytes. */
     @ParameterizedTest
     @CsvSource({
         "00, 0, 1",
@@ -35,7 +35,7 @@ class Utf8Test {
         "F4908080, FFFD, 1",
         "F5808080, FFFD, 1"
     })
-    void charactersAndWhatIsNone(String hex, String codePoint, int length) {
+    void decodesValidAndMalformedSequences(String hex, String codePoint, int length) {
         byte[] bytes = HexFormat.of().parseHex(hex);
         long step = Utf8.decode(bytes, 0, bytes.length);
         assertThat(Utf8.codePoint(step)).isEqualTo(Integer.parseInt(codePoint, 16));

@@ -3,39 +3,40 @@ package org.parasift.features;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureFamily.WordGrams;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ParagraphLayout;
 import org.parasift.features.text.ParagraphLayout.Ending;
 import org.parasift.features.text.Vocabulary;
 
 /** Applies a {@link TextScorer} to the open article and to each of its paragraphs. */
 final class ArticleScorer implements ArticleScores {
-    /** Greater than the relative error of {@link Math#exp}, many times over. */
+    /** A generous upper bound on the relative error of {@link Math#exp}. */
     private static final double ERROR = 1e-12;
 
-    /** Nearer to 0, {@code 1 - exp} has lost too many digits. */
-    private static final double LEAST = 1e-2;
+    /** Closer to 0 than this, {@code 1 - exp} loses too much precision. */
+    private static final double MIN_TANH = 1e-2;
 
-    /** A sentence weighs as many words as it has, but no more than this; a headline weighs next to nothing. */
-    private static final int MOST_WORDS = 80;
+    /** A paragraph's weight is its number of words up to this limit, if it ends like a sentence. */
+    private static final int MAX_WORDS = 80;
 
     private static final double HEADLINE_WEIGHT = 0.1;
 
-    /** The article's beginning has so many words, and whole paragraphs. */
+    /** The length of the lead, which is rounded up to whole paragraphs. */
     private static final int LEAD_WORDS = 120;
 
     private final Page page;
     private final WeightedBags bags;
     private final TextScorer scorer;
-    /** Counts words faster than the bags do; null if the recipe has other bags, or the scorer no table. */
+    /** The fast path for counting words. Null if the recipe has other sparse features or the scorer has no table. */
     private final @Nullable WordGramCounter counter;
 
     private final FeatureVector bag = new FeatureVector();
     private final int names;
-    /** Room for the scores of one text. */
+    /** A buffer for the scores of one text. */
     private final double[] one;
-    /** The scores of the first paragraph, then those of the second, and so on. */
+    /** All scores, ordered by paragraph. */
     private double[] scores = new double[0];
-    /** The same scores {@link #squashed}, NaN until one is asked for. */
+    /** Caches the {@link #squashed} scores, with NaN for those not yet computed. */
     private float[] squashed = new float[0];
 
     private final double[] means;
@@ -62,10 +63,8 @@ final class ArticleScorer implements ArticleScores {
     @Override
     public void find() {
         int size = names * page.paragraphs();
-        if (scores.length < size) {
-            scores = new double[Math.max(size, 2 * scores.length)];
-            squashed = new float[scores.length];
-        }
+        scores = Buffers.fit(scores, size);
+        squashed = Buffers.fit(squashed, size);
         Arrays.fill(squashed, 0, size, Float.NaN);
         if (counter != null) {
             counter.read(page.vocabulary());
@@ -98,15 +97,15 @@ final class ArticleScorer implements ArticleScores {
     }
 
     /**
-     * {@code (float) StrictMath.tanh(score / 2)}, in half the time. Both ways to it are off by some units in the last place of
-     * a double; if numbers a thousand times as far apart are the same as floats, the fast one has found it.
+     * Computes {@code (float) StrictMath.tanh(score / 2)} in half the time. Both methods are within a few ulps in
+     * double precision, so the fast result is exact if bounds a thousand times wider round to the same float.
      */
     static float squash(double score) {
         double part = Math.exp(-Math.abs(score));
         double tanh = (1 - part) / (1 + part);
         float less = (float) (tanh * (1 - ERROR));
         float more = (float) (tanh * (1 + ERROR));
-        if (less == more && tanh > LEAST) {
+        if (less == more && tanh > MIN_TANH) {
             return score < 0 ? -less : less;
         }
         return (float) StrictMath.tanh(score / 2);
@@ -153,7 +152,7 @@ final class ArticleScorer implements ArticleScores {
             double leadWeights = 1e-9;
             for (int p = 0; p < page.paragraphs(); p++) {
                 boolean sentence = layout.ending(p) == Ending.SENTENCE;
-                double weight = sentence ? Math.min(layout.words(p), MOST_WORDS) : HEADLINE_WEIGHT;
+                double weight = sentence ? Math.min(layout.words(p), MAX_WORDS) : HEADLINE_WEIGHT;
                 sum += weight * paragraph(p, score);
                 weights += weight;
                 if (leadWeights < LEAD_WORDS) {

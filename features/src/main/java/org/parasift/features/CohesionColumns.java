@@ -33,10 +33,10 @@ final class CohesionColumns {
             Column.number("cohesion:strangers", 1, 2, 4),
             Column.number("cohesion:stranger-speaks", 3, 5, 7));
 
-    /** A word is rare from this idf on: fewer than one article in twenty has it. */
+    /** Words above this idf are rare: they appear in fewer than 5% of articles. */
     private static final float RARE = 3;
 
-    /** A passage of another story is seldom longer: what stands farther away is not part of it. */
+    /** Passages from other stories are rarely longer than this, so more distant text is not part of one. */
     private static final int NEAR = 3;
 
     private CohesionColumns() {}
@@ -63,7 +63,7 @@ final class CohesionColumns {
         int rareFar = 0;
         for (int i = content.first(paragraph); i < content.end(paragraph); i++) {
             int word = content.word(i);
-            int notElsewhere = own - content.proseParagraphs(word); // negative if prose elsewhere has it
+            int notElsewhere = own - content.proseParagraphs(word); // negative if other prose contains it
             float weight = content.idf(word);
             idf += weight;
             elsewhere += notElsewhere >>> 31;

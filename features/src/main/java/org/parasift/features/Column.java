@@ -32,7 +32,7 @@ public final class Column {
         }
     }
 
-    /** A column without limits: for 0 and 1, or for numbers that are mostly 0 and would be below any limit. */
+    /** Creates a column without limits, for indicators or for numbers that are usually 0. */
     static Column flag(String name) {
         return new Column(name, new float[0], false);
     }
@@ -42,7 +42,7 @@ public final class Column {
         return new Column(name, new float[0], true);
     }
 
-    /** A number with its limits, ascending. */
+    /** Creates a column with ascending limits. */
     static Column number(String name, double... limits) {
         if (limits.length == 0) {
             throw new IllegalArgumentException(name + " needs at least one limit");
@@ -59,7 +59,7 @@ public final class Column {
         return name;
     }
 
-    /** Adds the flags of a value. */
+    /** Adds the indicator features of a value. */
     void flags(float value, FeatureVector into) {
         if (limits.length == 0) {
             if (value != 0) {
@@ -72,7 +72,7 @@ public final class Column {
         }
     }
 
-    /** Adds the names of all its flags. */
+    /** Adds the names of all indicator features. */
     void names(FeatureNames into) {
         for (int i = 0; i < flagKeys.length; i++) {
             into.put(flagKeys[i], flagNames[i]);
@@ -88,7 +88,7 @@ public final class Column {
         if (limit == Math.rint(limit)) {
             return String.valueOf((int) limit);
         }
-        // Not String.format: it looks for a locale's data first, and every start of the program would wait for that.
+        // String.format would load locale data and slow down start-up.
         long hundredths = Math.round(100.0 * Math.abs(limit));
         return (limit < 0 ? "-" : "") + hundredths / 100 + "." + hundredths / 10 % 10 + hundredths % 10;
     }

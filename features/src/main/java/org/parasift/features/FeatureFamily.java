@@ -246,7 +246,7 @@ public sealed interface FeatureFamily {
         }
     }
 
-    /** Whether other paragraphs of the article repeat the text. */
+    /** Measures how much of the paragraph is repeated elsewhere in the article. */
     record Repetition() implements Columns {
         @Override
         public String line() {

@@ -15,8 +15,8 @@ public final class FeatureVector {
     private float[] values = new float[512];
 
     /**
-     * A hash set of the keys: a slot holds {@code base + 1 + index}. Raising {@code base} above all that is written
-     * empties it at once. It shares the keys with the vector: a set with keys of its own costs a fifth of the time to count.
+     * A hash set of the keys. A slot holds {@code base + 1 + index}, so raising {@code base} clears it. It uses the
+     * vector's key array, because a separate copy costs a fifth of the counting time.
      */
     private int[] slots = new int[1024];
 
@@ -24,7 +24,7 @@ public final class FeatureVector {
     /** The index in which all features have been looked up, or null. */
     private @Nullable KeyIndex found;
 
-    /** What it has found of each. */
+    /** The lookup result for each feature. */
     private long[] entries = new long[0];
 
     private float[] columns = new float[0];
@@ -104,11 +104,11 @@ public final class FeatureVector {
         }
     }
 
-    /** The same, to be followed by at most {@code most} calls of {@link #addFound} for what an index has found. */
-    void clear(KeyIndex index, int most) {
+    /** Clears the vector and reserves space for {@code maxSize} calls of {@link #addFound}. */
+    void clear(KeyIndex index, int maxSize) {
         clear();
-        if (keys.length <= most) {
-            int capacity = 2 * Integer.highestOneBit(most);
+        if (keys.length <= maxSize) {
+            int capacity = 2 * Integer.highestOneBit(maxSize);
             keys = new long[capacity];
             values = new float[capacity];
             slots = new int[2 * capacity];
@@ -120,7 +120,7 @@ public final class FeatureVector {
         found = index;
     }
 
-    /** Adds a feature that is not there yet, with what the index has found of it; returns its number. */
+    /** Appends a new feature with its lookup result and returns its index. */
     int addFound(long key, long entry, float value) {
         keys[size] = key;
         entries[size] = entry;
@@ -150,7 +150,7 @@ public final class FeatureVector {
         }
     }
 
-    /** Turns the counts so far into weights. */
+    /** Converts the counts to weights in place. */
     void weigh(Weighting weighting, @Nullable Idf idf) {
         double squares = 0;
         if (idf != null) {
@@ -173,7 +173,7 @@ public final class FeatureVector {
         }
     }
 
-    /** Room for the numbers of columns. */
+    /** Returns a reusable buffer for dense features. */
     float[] columns(int count) {
         if (columns.length < count) {
             columns = new float[count];
@@ -181,7 +181,7 @@ public final class FeatureVector {
         return columns;
     }
 
-    /** The page that tokenized articles are opened on, so that what concerns an article as a whole is found once. */
+    /** Returns a reusable page, so that each tokenized article is analysed only once. */
     Page page() {
         if (page == null) {
             page = new Page();

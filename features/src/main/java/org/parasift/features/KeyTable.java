@@ -63,12 +63,10 @@ public final class KeyTable {
         }
         int[] order = new int[keys.length];
         if (ascending) {
-            for (int i = 0; i < order.length; i++) {
-                order[i] = i;
-            }
+            Arrays.setAll(order, i -> i);
             return order;
         }
-        // Sorted as numbers and looked up: a sort with a comparator would make an object of every row.
+        // Sort primitives and search for each key, because a comparator would box every row.
         Arrays.sort(sorted);
         boolean[] taken = new boolean[keys.length];
         for (int row = 0; row < keys.length; row++) {
@@ -108,7 +106,6 @@ public final class KeyTable {
         return index.row(key);
     }
 
-    /** What the table looks keys up in, many at a time. */
     KeyIndex index() {
         return index;
     }

@@ -137,7 +137,6 @@ public final class Lexicon {
         return DotProducts.dot(one, other);
     }
 
-    /** The same as the analysis of articles reads it. */
     WordTable table() {
         return table;
     }

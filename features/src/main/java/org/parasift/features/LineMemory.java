@@ -153,7 +153,6 @@ public final class LineMemory {
         return counts.sites(i);
     }
 
-    /** The same as feature families read it. */
     LineCounts counts() {
         return counts;
     }

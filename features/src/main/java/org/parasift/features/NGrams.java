@@ -14,22 +14,22 @@ final class NGrams {
 
     private NGrams() {}
 
-    /** The key of a word alone, from which those of longer runs go on. */
+    /** Returns the key of a unigram, which longer n-grams extend. */
     static long wordKey(long hash) {
         return FeatureKeys.mix(WORD, hash);
     }
 
-    /** The key of two words, from the key of the first. */
+    /** Returns the key of a bigram, given the key of its first word. */
     static long pairKey(long wordKey, long next) {
         return FeatureKeys.mix(wordKey, next);
     }
 
-    /** The key of the beginning and the first word. */
+    /** Returns the key of the start marker followed by the first word. */
     static long beginningKey(long first) {
         return FeatureKeys.mix(FeatureKeys.mix(WORD, BEGINNING), first);
     }
 
-    /** The key of the last word and the end, from the key of the word. */
+    /** Returns the key of the last word followed by the end marker, given the word's key. */
     static long endKey(long wordKey) {
         return FeatureKeys.mix(wordKey, END);
     }
@@ -92,7 +92,7 @@ final class NGrams {
         }
     }
 
-    /** The key of a run that has the beginning before its words, or the end after them. */
+    /** Returns the key of an n-gram that includes the start or end marker. */
     static long edgeKey(Tokens tokens, int from, int length, boolean beginning) {
         long key = beginning ? FeatureKeys.mix(WORD, BEGINNING) : WORD;
         for (int i = from; i < from + length - 1; i++) {
@@ -141,7 +141,7 @@ final class NGrams {
         }
     }
 
-    /** The chars of a word in lower case, {@code <} before it and {@code >} after it. */
+    /** Returns a word's character in lower case, or {@code <} and {@code >} at the word's boundaries. */
     private static char charAt(char[] chars, int start, int end, int i) {
         return i == start ? '<' : i == end - 1 ? '>' : Character.toLowerCase(chars[i]);
     }

@@ -194,7 +194,6 @@ public final class Page {
         return text;
     }
 
-    /** Returns the reusable counter of shape features. */
     ShapeCounter shapeCounter() {
         return shapeCounter;
     }

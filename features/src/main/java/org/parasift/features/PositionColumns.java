@@ -6,10 +6,10 @@ import org.parasift.features.text.ParagraphLayout;
 
 /** Gives a paragraph's position in its article (by paragraphs, words and prose) and in its block. */
 final class PositionColumns {
-    /** How far paragraphs of the same block are counted in either direction. */
+    /** The maximum number of paragraphs of the same block that are counted in each direction. */
     private static final int FAR = 20;
 
-    /** How many columns, the last ones, are about blocks. */
+    /** The number of block columns, which come last. */
     private static final int OF_BLOCKS = 3;
 
     private static final List<Column> COLUMNS = List.of(

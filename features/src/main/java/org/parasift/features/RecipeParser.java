@@ -28,11 +28,11 @@ import org.parasift.features.FeatureFamily.Vectors;
 import org.parasift.features.FeatureFamily.WordGrams;
 import org.parasift.token.Tailoring;
 
-/** Reads the text of a recipe line by line; errors name the line and what was expected. */
+/** Parses a recipe line by line. Errors name the line and what was expected. */
 final class RecipeParser {
     static final String HEAD = "recipe 1";
 
-    /** The families without parameters, as their lines are; a new family must be added here. */
+    /** The families that are matched by their exact line. Register new families here. */
     private static final List<FeatureFamily> WITHOUT_PARAMETERS = List.of(
             new Shape(),
             new Position(),
@@ -57,7 +57,7 @@ final class RecipeParser {
 
     private final List<VectorTable> tables;
     private final List<String> lines;
-    /** The number of the line at hand, from 1. */
+    /** The current line number, starting at 1. */
     private int line;
 
     private RecipeParser(String text, List<VectorTable> tables) {

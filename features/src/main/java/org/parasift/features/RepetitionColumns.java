@@ -21,8 +21,8 @@ final class RepetitionColumns {
             Column.flag("repetition:beginning"),
             Column.flag("repetition:ending"));
 
-    /** Equal lines are counted up to this. */
-    private static final int MOST = 3;
+    /** The cap on counts of equal lines. */
+    private static final int MAX_COUNT = 3;
 
     private RepetitionColumns() {}
 
@@ -31,8 +31,8 @@ final class RepetitionColumns {
         ParagraphOverlap trigrams = duplicates.trigrams();
         ParagraphOverlap words = duplicates.words();
         into[at++] = duplicates.equalBefore(paragraph) > 0 ? 1 : 0;
-        into[at++] = Math.min(MOST, duplicates.equalBefore(paragraph));
-        into[at++] = Math.min(MOST, duplicates.equalAfter(paragraph));
+        into[at++] = Math.min(MAX_COUNT, duplicates.equalBefore(paragraph));
+        into[at++] = Math.min(MAX_COUNT, duplicates.equalAfter(paragraph));
         into[at++] = trigrams.inEarlier(paragraph);
         into[at++] = trigrams.inLater(paragraph);
         into[at++] = trigrams.inAny(paragraph);

@@ -5,7 +5,7 @@ import org.parasift.features.text.ParagraphLayout;
 
 /** Describes the run of consecutive headlines around a paragraph. Lists of links to other articles form such runs. */
 final class RunColumns {
-    /** How far headlines of a run are counted in either direction. */
+    /** The maximum number of headlines that are counted in each direction. */
     private static final int FAR = 40;
 
     static final List<Column> COLUMNS = List.of(

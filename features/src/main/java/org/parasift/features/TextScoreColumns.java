@@ -5,12 +5,12 @@ import java.util.List;
 
 /** Gives the text scores of a paragraph, its neighbours and its article. */
 final class TextScoreColumns {
-    /** In place of the score of a paragraph before the first or after the last. */
+    /** The default score when there is no previous or next paragraph. */
     private static final float NO_NEIGHBOUR = -0.5f;
 
     private TextScoreColumns() {}
 
-    /** The columns for the scores of some names; {@code article} and {@code around} say which have further columns. */
+    /** Returns the columns for the named scores. Those in {@code article} and {@code around} get extra columns. */
     static List<Column> columns(List<String> names, List<String> article, List<String> around) {
         List<Column> columns = new ArrayList<>();
         for (String name : names) {

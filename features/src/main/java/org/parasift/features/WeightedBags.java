@@ -26,7 +26,6 @@ final class WeightedBags {
         weigh(into);
     }
 
-    /** Turns counts into weights. */
     void weigh(FeatureVector counts) {
         counts.weigh(weighting, idf);
     }
@@ -38,7 +37,7 @@ final class WeightedBags {
         }
     }
 
-    /** The family of words if there is no other, else null. */
+    /** Returns the word n-gram family if it is the only sparse family, and null otherwise. */
     @Nullable
     WordGrams onlyWords() {
         return bags.length == 1 && bags[0] instanceof WordGrams words ? words : null;

@@ -26,25 +26,25 @@ public record Weighting(Tf tf, boolean idf, boolean l2) {
     /** Binary features, L2-normalized. */
     public static final Weighting BINARY_L2 = new Weighting(Tf.BINARY, false, true);
 
-    /** Sublinear tf-idf, L2-normalized: the usual choice for long texts. */
+    /** Sublinear tf-idf, L2-normalized: the standard choice for long texts. */
     public static final Weighting TFIDF = new Weighting(Tf.SUBLINEAR, true, true);
 
     /** Sublinear term frequency without idf, L2-normalized. */
     public static final Weighting SUBLINEAR_L2 = new Weighting(Tf.SUBLINEAR, false, true);
 
-    /** The line of the recipe. */
+    /** Returns the line that represents this weighting in a recipe. */
     String line() {
         return "weighting tf=" + named(tf) + " idf=" + (idf ? "yes" : "no") + " norm=" + (l2 ? "l2" : "none");
     }
 
-    /** The name of a constant as recipes write it. */
+    /** Returns the name of a constant as written in a recipe. */
     static String named(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** What {@link Tf} makes of a count. */
+    /** Applies the term frequency function. */
     float of(float count) {
-        // No switch: it would make a class of its own.
+        // An enum switch would generate an extra class.
         if (tf == Tf.COUNT) {
             return count;
         }

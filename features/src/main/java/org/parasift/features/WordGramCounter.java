@@ -3,43 +3,41 @@ package org.parasift.features;
 import java.util.Arrays;
 import org.parasift.features.hash.KeyIndex;
 import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.Vocabulary;
 import org.parasift.token.Tokens;
 
 /**
- * A fast way to count words and pairs of words and to look them up: it gives the same features in the same order as
- * {@link FeatureFamily.WordGrams#count}. Every different word is looked up once an article, and the pairs of a paragraph all
- * together. A pair can stand twice in a paragraph only if its first word does, so it is looked for among those that begin
- * with the same word. Reusable and not thread-safe.
+ * Counts and looks up unigrams and bigrams faster than {@link FeatureFamily.WordGrams#count}, with the same features in
+ * the same order. Each distinct word is looked up once per article, and a paragraph's bigrams in one batch. Repeated
+ * bigrams are found by following the earlier occurrences of their first word. Reusable and not thread-safe.
  */
 final class WordGramCounter {
-    /** Longer paragraphs cannot be counted here: the search for equal pairs would take the square of their length. */
-    private static final int MOST_TOKENS = 512;
+    /** Longer paragraphs are not supported, because the search for repeated bigrams is quadratic. */
+    private static final int MAX_TOKENS = 512;
 
     private final boolean words;
     private final boolean pairs;
     private final boolean edges;
     private final KeyIndex index;
 
-    /** The key of each word of the vocabulary. */
     private long[] wordKeys = new long[512];
 
     private long[] wordsFound = new long[512];
-    /** The paragraph that each word was met in last, its place in the vector there, and the token where it stood last. */
+    /** For each word: the last paragraph that contained it, its index in that vector, and its last token. */
     private int[] wordIn = new int[512];
 
     private int[] wordPlace = new int[512];
     private int[] wordLast = new int[512];
 
-    /** The pair of each token of a paragraph with the next, of the last token with the end, and of the beginning with the first. */
-    private final long[] pairKeys = new long[MOST_TOKENS + 1];
+    /** The bigram that starts at each token, where the last has the end marker, followed by the start bigram. */
+    private final long[] pairKeys = new long[MAX_TOKENS + 1];
 
-    private final long[] pairsFound = new long[MOST_TOKENS + 1];
-    private final int[] pairPlace = new int[MOST_TOKENS];
-    /** The last token before each that is the same word, -1 for none. */
-    private final int[] sameBefore = new int[MOST_TOKENS];
+    private final long[] pairsFound = new long[MAX_TOKENS + 1];
+    private final int[] pairPlace = new int[MAX_TOKENS];
+    /** The previous token with the same word, or -1. */
+    private final int[] sameBefore = new int[MAX_TOKENS];
 
-    /** Counts n-grams of some orders, and looks them up in an index. */
     WordGramCounter(Orders orders, boolean edges, KeyIndex index) {
         this.words = orders.has(1);
         this.pairs = orders.has(2);
@@ -47,7 +45,7 @@ final class WordGramCounter {
         this.index = index;
     }
 
-    /** Whether n-grams of these orders can be counted here: words, pairs or both. */
+    /** Tests whether this class supports the orders: unigrams, bigrams or both. */
     static boolean counts(Orders orders) {
         return orders.longest() <= 2;
     }
@@ -55,14 +53,11 @@ final class WordGramCounter {
     /** Looks up the words of an article. */
     void read(Vocabulary vocabulary) {
         int size = vocabulary.size();
-        if (wordKeys.length < size) {
-            int capacity = Math.max(size, 2 * wordKeys.length);
-            wordKeys = new long[capacity];
-            wordsFound = new long[capacity];
-            wordIn = new int[capacity];
-            wordPlace = new int[capacity];
-            wordLast = new int[capacity];
-        }
+        wordKeys = Buffers.fit(wordKeys, size);
+        wordsFound = Buffers.fit(wordsFound, size);
+        wordIn = Buffers.fit(wordIn, size);
+        wordPlace = Buffers.fit(wordPlace, size);
+        wordLast = Buffers.fit(wordLast, size);
         for (int word = 0; word < size; word++) {
             wordKeys[word] = NGrams.wordKey(vocabulary.hash(word));
         }
@@ -70,11 +65,11 @@ final class WordGramCounter {
         Arrays.fill(wordIn, 0, size, -1);
     }
 
-    /** Counts the features of a paragraph; each paragraph once. Returns false, and nothing is done, if it is too long. */
+    /** Counts a paragraph's features, or returns false if it is too long. Call it at most once per paragraph. */
     boolean count(ArticleText text, Vocabulary vocabulary, int p, FeatureVector into) {
         int first = text.firstToken(p);
         int size = text.endToken(p) - first;
-        if (size > MOST_TOKENS) {
+        if (size > MAX_TOKENS) {
             return false;
         }
         boolean ones = words;
@@ -116,7 +111,7 @@ final class WordGramCounter {
         return true;
     }
 
-    /** Counts the single words of the whole article, which has been {@link #read}. */
+    /** Counts the unigrams of the whole article that was last {@link #read}. */
     void countWords(Vocabulary vocabulary, FeatureVector into) {
         into.clear(index, vocabulary.size());
         for (int word = 0; word < vocabulary.size(); word++) {
@@ -134,7 +129,7 @@ final class WordGramCounter {
         index.find(pairKeys, 0, size + 1, pairsFound);
     }
 
-    /** The token before where the same pair begins, -1 for none. */
+    /** Returns the previous token at which the same bigram starts, or -1. */
     private int samePair(Vocabulary vocabulary, int first, int i) {
         int next = vocabulary.at(first + i + 1);
         int same = sameBefore[i];

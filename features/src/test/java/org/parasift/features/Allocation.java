@@ -2,11 +2,11 @@ package org.parasift.features;
 
 import java.lang.reflect.Method;
 
-/** Measures what a thread allocates. By reflection, since the modules under test do not read java.management. */
+/** Measures a thread's allocations. Uses reflection because the modules under test do not read java.management. */
 final class Allocation {
     private Allocation() {}
 
-    /** Bytes for each of many runs after warming up, in the best of some tries: the compiler works beside us. */
+    /** Returns the bytes per run after warm-up, as the best of several tries because the JIT runs concurrently. */
     static long bytesPerRun(Runnable run) throws ReflectiveOperationException {
         long least = Long.MAX_VALUE;
         for (int attempt = 0; attempt < 8 && least > 0; attempt++) {
@@ -20,7 +20,7 @@ final class Allocation {
         return least;
     }
 
-    /** Bytes for one run. */
+    /** Returns the bytes that one run allocates. */
     static long bytesOf(Runnable run) throws ReflectiveOperationException {
         Object threads = Class.forName("java.lang.management.ManagementFactory")
                 .getMethod("getThreadMXBean")

@@ -25,9 +25,9 @@ class ArticleScorerTest {
         }
     }
 
-    /** Where two floats are equally near to a score's tangent, the slow way must decide. */
+    /** A result halfway between two floats must fall back to the exact computation. */
     @Test
-    void squashedIsRightWhereFloatsMeet() {
+    void squashedIsExactAtRoundingBoundaries() {
         for (int n = 1; n < 20_000; n++) {
             float one = n / 20_000f;
             double between = ((double) one + Math.nextUp(one)) / 2;
@@ -45,15 +45,15 @@ class ArticleScorerTest {
         }
     }
 
-    /** The mean weighs by words, the lead is the beginning's, the whole is one text. */
+    /** Checks the word-weighted mean, the mean of the lead, and the score of the whole text. */
     @Test
-    void anArticleIsSummedUp() {
+    void computesArticleLevelScores() {
         String prose = "word word word word word word word word word zzz.";
         List<String> paragraphs = new ArrayList<>(List.of("A title", prose.replace("zzz", "minus minus")));
         for (int i = 0; i < 19; i++) {
             paragraphs.add(prose.replace("zzz", i < 8 ? "plus" : "plus plus plus"));
         }
-        // Headlines are in none of the means: their weight is next to nothing.
+        // Headlines have almost no weight in the means.
         for (int i = 0; i < 9; i++) {
             paragraphs.add("minus minus minus");
         }
@@ -82,7 +82,7 @@ class ArticleScorerTest {
         assertThat(row[4]).as("the next article on the same page").isEqualTo(1);
     }
 
-    /** The number of a word less that of another. */
+    /** Scores the count of one word minus that of another. */
     private static final class PlusAndMinus implements TextScorer {
         @Override
         public List<String> names() {

@@ -23,8 +23,8 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Trained models depend on every bit of the columns: checksums of all families over the seeds and over random articles,
- * as they were when the first models were trained. A change that is meant to change values makes new models necessary.
+ * Trained models depend on every bit of the columns. These checksums pin all families on the seed data and on random
+ * articles, as of the first trained models. Changing a value requires retraining.
  */
 class ColumnsGoldenTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
@@ -42,11 +42,11 @@ class ColumnsGoldenTest {
         "meaning,8c003e3f",
         "passages,e74be75c",
     })
-    void everyBitIsAsItWas(String family, String expected) throws IOException {
+    void columnsMatchTheirChecksums(String family, String expected) throws IOException {
         assertThat(digest(family)).isEqualTo(expected);
     }
 
-    /** The checksum of a family's columns, as floats, big-endian. */
+    /** Returns the checksum of a family's columns as big-endian floats. */
     static String digest(String family) throws IOException {
         List<Article> articles = articles();
         FeatureExtractor extractor = FeatureRecipe.parse(
@@ -86,7 +86,7 @@ class ColumnsGoldenTest {
             all.append(text).append('\n');
         }
         assertThat(articles).hasSize(5);
-        // Words of the seeds between marks of all kinds; from one line to many, some of them twice.
+        // Seed words with varied punctuation, in articles of varied length with some repeated lines.
         String[] words = all.toString().trim().split("\\s+", -1);
         String[] marks = {
             ".\n",
@@ -138,7 +138,7 @@ class ColumnsGoldenTest {
         return articles;
     }
 
-    /** Of two words in three some idf and a vector. */
+    /** Creates a lexicon that covers two thirds of the words. */
     private static Lexicon lexicon(List<Article> articles) {
         Random random = new Random(21);
         Tokens tokens = new Tokens();

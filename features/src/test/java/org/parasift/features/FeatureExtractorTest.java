@@ -112,7 +112,7 @@ class FeatureExtractorTest {
         }
     }
 
-    /** Different words all, so that every table fills as far as the number of tokens lets it; each with buffers unused before. */
+    /** Uses distinct words and fresh buffers, so that every table is as full as it can get. */
     @Test
     void articlesOfAnyLengthAreExtracted() {
         FeatureExtractor extractor = FeatureRecipe.articles().compile();
@@ -182,7 +182,7 @@ class FeatureExtractorTest {
                 .hasMessageContaining("'word:a' and 'word:b'");
     }
 
-    /** More words than a new vector has room for, each twice. */
+    /** Uses more words than a new vector's capacity, each twice. */
     @Test
     void longParagraphsHaveAllTheirWords() {
         StringBuilder text = new StringBuilder();
@@ -202,7 +202,7 @@ class FeatureExtractorTest {
     }
 
     @Test
-    void rowsAreOrderedByTheirKeysWithoutSign() {
+    void rowsAreInUnsignedKeyOrder() {
         assertThat(KeyTable.order(new long[] {5, -1, 3, 0, 3})).containsExactly(3, 2, 4, 0, 1);
         assertThat(KeyTable.order(new long[] {0, 3, 3, -1})).containsExactly(0, 1, 2, 3);
     }
@@ -233,7 +233,7 @@ class FeatureExtractorTest {
         long[] found = new long[keys.length];
         long[] asked = new long[keys.length];
         for (int i = 0; i < keys.length; i++) {
-            // Bits that do not count may be anything; every other key is one that is not there.
+            // Randomize the insignificant bits. Every second key is absent.
             asked[i] = (i % 2 == 0 ? keys[i] : random.nextLong()) ^ random.nextInt(1 << 24);
         }
         table.index().find(asked, 0, asked.length, found);
@@ -296,7 +296,7 @@ class FeatureExtractorTest {
                 weighting);
     }
 
-    /** A few words with vectors, two lines, and two scores of what the keys happen to be. */
+    /** Creates a few word vectors, two stored lines and two arbitrary scores derived from the keys. */
     private static Knowledge knowledge() {
         long[] words = {Tokenizer.hash("troops"), Tokenizer.hash("iraq"), Tokenizer.hash("ünal")};
         float[][] vectors = {{1, 0.5f, 0}, {0.75f, 0.5f, -0.25f}, {-1, 0, 1}};

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class LineMemoryTest {
     @Test
-    void memoriesAreJoinedWithTheGreaterCounts() {
+    void mergingKeepsTheLargerCounts() {
         LineMemory one = LineMemory.of(new long[] {7, 3}, new int[] {5, 9}, new int[] {1, 4});
         LineMemory other = LineMemory.of(new long[] {2, 3, 7}, new int[] {4, 6, 8}, new int[] {2, 5, 1});
         LineMemory both = one.with(other);

@@ -14,7 +14,7 @@ class NameIntroductionsTest {
     private static final String[] WORDS = {"iraq", "atallah", "hazem", "jones"};
     private static final float[] IDF = {1, 7, 6, 5};
 
-    /** The second paragraph's columns: the rarest name that comes alone, their number, the rarest that speaks. */
+    /** Checks the second paragraph's columns: the rarest unintroduced name, their count, and the rarest speaker. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -30,7 +30,7 @@ class NameIntroductionsTest {
                 "The troops left, said Hazem Atallah, a retired officer.  | That was too late, he said on the next day to Atallah's friends. | 0 | 0 | 0",
                 "The troops left the country in the early morning hours. | Atallah said so | 0 | 0 | 0",
             })
-    void namesComeInAloneOrInFull(String first, String second, float alone, float count, float speaks) {
+    void detectsNamesWithoutIntroduction(String first, String second, float alone, float count, float speaks) {
         FeatureExtractor extractor = new FeatureRecipe(
                         Set.of(), List.of(new FeatureFamily.Cohesion()), Weighting.BINARY)
                 .compile(knowledge());

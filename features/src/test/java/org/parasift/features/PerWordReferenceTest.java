@@ -23,10 +23,10 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tailoring;
 import org.parasift.token.Tokenizer;
 
-/** What is found once for each different word of an article must be what each token would have given. */
+/** Checks that results computed once per distinct word equal those computed per token. */
 class PerWordReferenceTest {
     private static final Tokenizer TOKENIZER = Tokenizer.with(EnumSet.of(Tailoring.ACCENT_APOSTROPHE));
-    /** Forms that share a hash, words that come again and again, and words with small differences. */
+    /** Includes forms with the same hash, frequent repeats and near-identical words. */
     private static final String[] WORDS = {
         "Iraq's",
         "Iraq’s",
@@ -191,7 +191,7 @@ class PerWordReferenceTest {
                 .compile(knowledge);
     }
 
-    /** Of half of the features. */
+    /** Creates a table with half of the features. */
     private static KeyTable table(Page page, WordGrams family, Random random) {
         Set<Long> keys = new HashSet<>();
         FeatureVector vector = new FeatureVector();
@@ -219,7 +219,7 @@ class PerWordReferenceTest {
         return article(random, words, 12);
     }
 
-    /** An article that has a paragraph for so many words, about. */
+    /** Creates an article with about one paragraph per {@code paragraph} words. */
     private static Article article(Random random, int words, int paragraph) {
         StringBuilder text = new StringBuilder();
         int length = random.nextInt(paragraph > 100 ? 2_000 : 600);

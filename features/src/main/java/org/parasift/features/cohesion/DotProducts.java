@@ -1,39 +1,36 @@
 package org.parasift.features.cohesion;
 
+import org.parasift.features.text.Buffers;
+
 /**
- * The dot products of the paragraph vectors of an article with each other and with the sum of all prose. Each two are
- * multiplied once; products of sums of vectors are sums of these products, so that no vectors need to be added. Reusable and not
- * thread-safe.
+ * Caches the dot products of an article's paragraph vectors with each other and with the sum of all prose. Products of
+ * sums of vectors are derived from these, so no vectors need to be added. Reusable and not thread-safe.
  */
 public final class DotProducts {
-    /** In articles of so many paragraphs, or fewer, all are multiplied with each other. */
-    private static final int ALL = 64;
+    /** All pairs are multiplied in articles of up to this many paragraphs. */
+    private static final int MAX_ALL_PAIRS = 64;
 
-    /** A difference of squares that is a smaller part of them than this is taken for a rounding error of single precision. */
-    private static final double LEAST = 1e-6;
+    /** A difference of squares below this fraction of their sum is treated as single-precision rounding error. */
+    private static final double TOLERANCE = 1e-6;
 
     private final int reach;
-    /** The products of each paragraph with itself, the one before, and so on: {@link #width} of them. */
+    /** Holds {@link #width} products per paragraph: with itself, with the previous paragraph, and so on. */
     private float[] products = new float[0];
 
     private int width;
     private double[] withProse = new double[0];
     private double proseSquare;
 
-    /** In long articles, paragraphs up to the distance {@code reach} are multiplied. */
+    /** Creates a cache that, in long articles, covers paragraphs up to {@code reach} apart. */
     DotProducts(int reach) {
         this.reach = reach;
     }
 
-    /** Multiplies the vectors of an article; {@code prose} is the sum of those of prose. */
+    /** Multiplies the vectors of an article. {@code prose} is the sum of the prose paragraphs' vectors. */
     void find(float[][] vectors, int paragraphs, float[] prose) {
-        width = paragraphs <= ALL ? paragraphs : reach + 1;
-        if (products.length < paragraphs * width) {
-            products = new float[Math.max(paragraphs * width, 2 * products.length)];
-        }
-        if (withProse.length < paragraphs) {
-            withProse = new double[Math.max(paragraphs, 2 * withProse.length)];
-        }
+        width = paragraphs <= MAX_ALL_PAIRS ? paragraphs : reach + 1;
+        products = Buffers.fit(products, paragraphs * width);
+        withProse = Buffers.fit(withProse, paragraphs);
         proseSquare = dot(prose, prose);
         for (int p = 0; p < paragraphs; p++) {
             float[] vector = vectors[p];
@@ -45,17 +42,16 @@ public final class DotProducts {
         }
     }
 
-    /** Whether {@link #of} can be asked for paragraphs at a distance. */
+    /** Tests whether {@link #of} is available for paragraphs this far apart. */
     boolean knows(int distance) {
         return distance < width;
     }
 
-    /** The product of two paragraphs. */
     double of(int p, int q) {
         return products[Math.max(p, q) * width + Math.abs(p - q)];
     }
 
-    /** The product of the sum of some paragraphs with the sum of others, or the same. */
+    /** Returns the dot product of the sums of two groups of paragraphs, which may be the same. */
     double ofSums(int[] some, int from, int to, int[] others, int otherFrom, int otherTo) {
         double sum = 0;
         for (int i = from; i < to; i++) {
@@ -66,21 +62,21 @@ public final class DotProducts {
         return sum;
     }
 
-    /** The product of a paragraph with the sum of all prose. */
+    /** Returns the dot product of a paragraph with the sum of all prose. */
     double withProse(int p) {
         return withProse[p];
     }
 
     /**
-     * The squared length of the sum of all prose but some. The sum of those left out is given by its products with all prose
-     * and with itself. It is 0 if so little is left that the difference is nothing but rounding.
+     * Returns the squared length of the sum of all prose except an excluded part, or 0 if only rounding error remains.
+     * The part is given by its dot products with all prose and with itself.
      */
     double squareOfRest(double takenWithProse, double takenSquare) {
         double square = proseSquare - 2 * takenWithProse + takenSquare;
-        return square > LEAST * (proseSquare + takenSquare) ? square : 0;
+        return square > TOLERANCE * (proseSquare + takenSquare) ? square : 0;
     }
 
-    /** The cosine of two vectors by their product and their squared lengths, or 0 if one of these is 0. */
+    /** Computes a cosine from a dot product and two squared lengths. Returns 0 if either length is 0. */
     static float cosine(double product, double square, double otherSquare) {
         if (square <= 0 || otherSquare <= 0) {
             return 0;
@@ -94,7 +90,7 @@ public final class DotProducts {
         }
     }
 
-    /** The dot product of two vectors. Four sums side by side, since one alone waits for each addition. */
+    /** Computes a dot product. It uses four accumulators, because a single one would wait for each addition. */
     public static float dot(float[] one, float[] other) {
         float a = 0;
         float b = 0;

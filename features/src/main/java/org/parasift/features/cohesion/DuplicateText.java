@@ -1,9 +1,9 @@
 package org.parasift.features.cohesion;
 
-import java.util.Arrays;
 import org.parasift.features.hash.DistinctKeys;
 import org.parasift.features.hash.FeatureKeys;
 import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 import org.parasift.features.text.LineKeys;
 import org.parasift.features.text.Vocabulary;
@@ -14,18 +14,17 @@ import org.parasift.token.Tokens;
  * last words, trigrams, or the same content words in any order. Reusable and not thread-safe.
  */
 public final class DuplicateText {
-    /** How many words make up a beginning or an ending. */
+    /** The number of words in a paragraph's beginning or ending. */
     private static final int EDGE_WORDS = 2;
 
-    /** Paragraphs with fewer content words are not compared by these. */
-    private static final int LEAST_WORDS = 3;
+    /** Paragraphs with fewer content words are not compared by words. */
+    private static final int MIN_WORDS = 3;
 
-    /** How many trigrams are looked at at a time. */
     private static final int BATCH = 512;
 
     private final int[] candidates = new int[BATCH];
     private final DistinctKeys lineNumbers = new DistinctKeys();
-    /** The number of each paragraph's line, -1 for none. */
+    /** The id of each paragraph's line, or -1 if it has no words. */
     private int[] line = new int[64];
 
     private int[] linesBefore = new int[64];
@@ -40,54 +39,50 @@ public final class DuplicateText {
 
     public void find(ArticleText text, Vocabulary vocabulary, ContentWords content) {
         int paragraphs = text.paragraphs();
-        if (line.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * line.length);
-            line = new int[capacity];
-            linesBefore = new int[capacity];
-            lineCount = new int[capacity];
-            beginning = new int[capacity];
-            ending = new int[capacity];
-            edgeCount = new int[2 * capacity];
-        }
+        line = Buffers.fit(line, paragraphs);
+        linesBefore = Buffers.fit(linesBefore, paragraphs);
+        lineCount = Buffers.zeroed(lineCount, paragraphs);
+        beginning = Buffers.fit(beginning, paragraphs);
+        ending = Buffers.fit(ending, paragraphs);
+        edgeCount = Buffers.zeroed(edgeCount, 2 * paragraphs);
         findLines(text);
         findEdges(text);
         findTrigrams(text, vocabulary);
         findWords(text, content);
     }
 
-    /** How many earlier paragraphs are the same line, numbers apart. */
+    /** Counts the earlier paragraphs that are the same line, treating all numbers as equal. */
     public int equalBefore(int paragraph) {
         return linesBefore[paragraph];
     }
 
-    /** How many later paragraphs are the same line, numbers apart. */
+    /** Counts the later paragraphs that are the same line, treating all numbers as equal. */
     public int equalAfter(int paragraph) {
         return line[paragraph] < 0 ? 0 : lineCount[line[paragraph]] - 1 - linesBefore[paragraph];
     }
 
-    /** How many other paragraphs begin with the same two words, numbers apart. */
+    /** Counts the other paragraphs that start with the same two words, treating all numbers as equal. */
     public int sameBeginning(int paragraph) {
         return edgeCount[beginning[paragraph]] - 1;
     }
 
-    /** How many other paragraphs end with the same two words, numbers apart. */
+    /** Counts the other paragraphs that end with the same two words, treating all numbers as equal. */
     public int sameEnding(int paragraph) {
         return edgeCount[ending[paragraph]] - 1;
     }
 
-    /** The overlap with other paragraphs in trigrams: three words in a row. */
+    /** Returns the overlap between paragraphs in word trigrams. */
     public ParagraphOverlap trigrams() {
         return trigrams;
     }
 
-    /** The overlap with other paragraphs in content words, weighted by idf. */
+    /** Returns the overlap between paragraphs in content words, weighted by idf. */
     public ParagraphOverlap words() {
         return words;
     }
 
     private void findLines(ArticleText text) {
         lineNumbers.clear(text.paragraphs());
-        Arrays.fill(lineCount, 0, text.paragraphs(), 0);
         for (int p = 0; p < text.paragraphs(); p++) {
             long key = LineKeys.line(text, p);
             line[p] = key == 0 ? -1 : lineNumbers.number(key);
@@ -95,14 +90,13 @@ public final class DuplicateText {
         }
     }
 
-    /** What a site inserts again and again begins and ends alike, whatever it says between: <i>JUST WATCHED … 02:26</i>. */
+    /** Repeated inserts often start and end with the same words: <i>JUST WATCHED … 02:26</i>. */
     private void findEdges(ArticleText text) {
         edgeNumbers.clear(2 * text.paragraphs());
-        Arrays.fill(edgeCount, 0, 2 * text.paragraphs(), 0);
         for (int p = 0; p < text.paragraphs(); p++) {
             int first = text.firstToken(p);
             int end = text.endToken(p);
-            // Paragraphs of one or two words get keys of their own: they are all edge.
+            // Paragraphs of one or two words get unique keys, so they match nothing.
             boolean longer = end - first > EDGE_WORDS;
             beginning[p] = countEdge(longer ? LineKeys.words(text, first, first + EDGE_WORDS) : 2L * p);
             ending[p] = countEdge(longer ? ~LineKeys.words(text, end - EDGE_WORDS, end) : 2L * p + 1);
@@ -136,9 +130,9 @@ public final class DuplicateText {
     }
 
     /**
-     * Finds the trigrams, at most {@value #BATCH}, that may occur twice; without a branch, which would often be mispredicted.
-     * The key of a trigram cannot occur twice if one of its words does not. The key does not tell the order of the first two
-     * words, so trigrams with a word twice may have one key though they are different ({@code b a b b}).
+     * Finds the trigrams that may be repeated, at most {@value #BATCH}. The loop avoids an unpredictable branch. A
+     * trigram's key is unique if one of its words is. The key ignores the order of the first two words, so different
+     * trigrams with a repeated word can have the same key ({@code b a b b}).
      */
     private int findCandidates(Vocabulary vocabulary, int from, int to) {
         int count = 0;
@@ -161,7 +155,7 @@ public final class DuplicateText {
         return count;
     }
 
-    /** Negative if two numbers that are not negative are not the same. */
+    /** Returns a negative value if two non-negative numbers differ. */
     private static int differ(int one, int other) {
         return (one - other) | (other - one);
     }
@@ -169,7 +163,7 @@ public final class DuplicateText {
     private void findWords(ArticleText text, ContentWords content) {
         words.clear(text.tokens().size() + 1, text.paragraphs());
         for (int p = 0; p < text.paragraphs(); p++) {
-            boolean enough = content.end(p) - content.first(p) >= LEAST_WORDS;
+            boolean enough = content.end(p) - content.first(p) >= MIN_WORDS;
             for (int i = content.first(p); enough && i < content.end(p); i++) {
                 words.add(p, content.word(i), content.idf(content.word(i)));
             }

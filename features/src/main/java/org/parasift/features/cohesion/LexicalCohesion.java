@@ -1,6 +1,7 @@
 package org.parasift.features.cohesion;
 
 import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 
 /**
@@ -8,10 +9,10 @@ import org.parasift.features.text.ContentWords;
  * low for text from an unrelated article. Reusable and not thread-safe.
  */
 public final class LexicalCohesion {
-    /** What is taken for the share of a paragraph without content words, and of an article without prose. */
+    /** The default fraction for a paragraph without content words or an article without prose. */
     private static final float UNKNOWN = 0.3f;
 
-    /** Paragraphs up to this distance are near. */
+    /** The maximum distance at which paragraphs count as near. */
     private static final int NEAR = 2;
 
     private int paragraphs;
@@ -20,15 +21,11 @@ public final class LexicalCohesion {
     private float[] sorted = new float[64];
     private float median;
 
-    /** Compares the paragraphs of an article. */
     public void find(ContentWords content, int count) {
         paragraphs = count;
-        if (share.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * share.length);
-            share = new float[capacity];
-            shareFar = new float[capacity];
-            sorted = new float[capacity];
-        }
+        share = Buffers.fit(share, paragraphs);
+        shareFar = Buffers.fit(shareFar, paragraphs);
+        sorted = Buffers.fit(sorted, paragraphs);
         int prose = 0;
         for (int p = 0; p < paragraphs; p++) {
             findShares(content, p);
@@ -39,39 +36,39 @@ public final class LexicalCohesion {
         median = median(sorted, prose);
     }
 
-    /** The share of a paragraph's words that prose elsewhere in the article has. */
+    /** Returns the fraction of a paragraph's words that appear in other prose. */
     public float share(int paragraph) {
         return share[paragraph];
     }
 
-    /** The share that prose more than two paragraphs away has. */
+    /** Returns the fraction that appear in prose more than two paragraphs away. */
     public float shareFar(int paragraph) {
         return shareFar[paragraph];
     }
 
-    /** The median of the shares of all prose paragraphs. */
+    /** Returns the median {@link #share(int)} of the prose paragraphs. */
     public float median() {
         return median;
     }
 
-    /** The mean share of the paragraphs before and after that prose far from them has, above the median. */
+    /** Returns the mean {@link #shareFar} of the previous and next paragraphs, minus the median. */
     public float neighbours(int paragraph) {
         float before = paragraph > 0 ? shareFar[paragraph - 1] : median;
         float after = paragraph + 1 < paragraphs ? shareFar[paragraph + 1] : median;
         return (before + after) / 2 - median;
     }
 
-    /** The share that some words have in all words of a paragraph, both given as sums of idf. */
+    /** Divides two sums of idf, or returns the default fraction if the total is 0. */
     public static float share(double some, double all) {
         return all > 0 ? (float) (some / all) : UNKNOWN;
     }
 
-    /** The weight if the number is negative, else 0; without a branch, which would often be mispredicted. */
+    /** Returns the weight if the number is negative, and 0 otherwise, without an unpredictable branch. */
     public static float ifNegative(int number, float weight) {
         return Float.intBitsToFloat(Float.floatToRawIntBits(weight) & number >> 31);
     }
 
-    /** The median of the first values of an array, which are sorted for it; {@value #UNKNOWN} of none. */
+    /** Sorts the first values in place and returns their median, or {@value #UNKNOWN} if there are none. */
     static float median(float[] values, int count) {
         Arrays.sort(values, 0, count);
         return count == 0 ? UNKNOWN : (values[(count - 1) / 2] + values[count / 2]) / 2;

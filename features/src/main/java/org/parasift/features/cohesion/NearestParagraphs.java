@@ -1,10 +1,11 @@
 package org.parasift.features.cohesion;
 
 import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 
-/** The three greatest cosines of each paragraph with others. Reusable and not thread-safe. */
+/** Tracks each paragraph's three highest cosines with other paragraphs. Reusable and not thread-safe. */
 public final class NearestParagraphs {
-    /** In place of the cosines of a paragraph that is compared with none. */
+    /** The default cosine for a paragraph that is compared with no other. */
     private static final float NONE = 0.2f;
 
     private int[] count = new int[64];
@@ -12,22 +13,16 @@ public final class NearestParagraphs {
     private float[] second = new float[64];
     private float[] third = new float[64];
 
-    /** Forgets everything. */
     void clear(int paragraphs) {
-        if (count.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * count.length);
-            count = new int[capacity];
-            first = new float[capacity];
-            second = new float[capacity];
-            third = new float[capacity];
-        }
-        Arrays.fill(count, 0, paragraphs, 0);
+        count = Buffers.zeroed(count, paragraphs);
+        first = Buffers.fit(first, paragraphs);
+        second = Buffers.fit(second, paragraphs);
+        third = Buffers.fit(third, paragraphs);
         Arrays.fill(first, 0, paragraphs, Float.NEGATIVE_INFINITY);
         Arrays.fill(second, 0, paragraphs, Float.NEGATIVE_INFINITY);
         Arrays.fill(third, 0, paragraphs, Float.NEGATIVE_INFINITY);
     }
 
-    /** Enters a cosine; they come in any order. */
     void add(int p, float cosine) {
         count[p]++;
         if (cosine > third[p]) {
@@ -44,12 +39,12 @@ public final class NearestParagraphs {
         }
     }
 
-    /** The greatest cosine of a paragraph. */
+    /** Returns the highest cosine of a paragraph. */
     public float greatest(int p) {
         return count[p] == 0 ? NONE : first[p];
     }
 
-    /** The mean of the greatest three, or of as many as there are. */
+    /** Returns the mean of the three highest cosines, or of all if there are fewer. */
     public float meanOfThree(int p) {
         return switch (count[p]) {
             case 0 -> NONE;

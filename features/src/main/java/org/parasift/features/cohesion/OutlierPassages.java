@@ -1,22 +1,22 @@
 package org.parasift.features.cohesion;
 
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 
 /**
- * The passage around each paragraph that is the lowest outlier in some value. Passages of one to four paragraphs are
- * measured against the article's others of the same length: in standard deviations from their mean. Reusable and not thread-safe.
+ * Finds the lowest-scoring passage of one to four paragraphs around each paragraph. Each passage's value is
+ * standardized against the article's passages of the same length. Reusable and not thread-safe.
  */
 public final class OutlierPassages {
-    /** How many paragraphs the longest passage has. */
+    /** The maximum number of paragraphs in a passage. */
     public static final int LONGEST = 4;
 
-    /** Added to standard deviations, for in short articles all passages may be alike. */
-    private static final double LEAST_DEVIATION = 0.03;
+    /** Added to standard deviations, because all passages of a short article may have the same value. */
+    private static final double MIN_DEVIATION = 0.03;
 
-    /** Fewer passages of one length are not compared. */
-    private static final int FEWEST = 3;
+    private static final int MIN_PASSAGES = 3;
 
-    /** The value of each passage, by its first paragraph and then by its length. */
+    /** The value of each passage, indexed by first paragraph and then by length. */
     private float[] values = new float[64 * LONGEST];
 
     private float[] deviation = new float[64];
@@ -24,24 +24,20 @@ public final class OutlierPassages {
     private int[] length = new int[64];
 
     void clear(int paragraphs) {
-        if (first.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * first.length);
-            values = new float[capacity * LONGEST];
-            deviation = new float[capacity];
-            first = new int[capacity];
-            length = new int[capacity];
-        }
+        values = Buffers.fit(values, paragraphs * LONGEST);
+        deviation = Buffers.fit(deviation, paragraphs);
+        first = Buffers.fit(first, paragraphs);
+        length = Buffers.fit(length, paragraphs);
     }
 
-    /** Sets the value of a passage of {@code size} paragraphs, NaN if it has none; to be done for all before {@link #find}. */
+    /** Sets the value of a passage, or NaN if it has none. All passages must be set before {@link #find}. */
     void set(int from, int size, float value) {
         values[from * LONGEST + size - 1] = value;
     }
 
     /**
-     * Finds the outliers. Mean and deviation of a length are those of its passages that begin and end with prose; where there
-     * are fewer than three, none of that length is looked at. A paragraph without any passage counts as one by itself, on
-     * the mean.
+     * Finds the outliers. The mean and deviation for each length come from the passages that start and end with prose,
+     * and a length with fewer than three is skipped. A paragraph in no passage forms its own, with deviation 0.
      */
     void find(ContentWords content, int paragraphs) {
         for (int p = 0; p < paragraphs; p++) {
@@ -69,15 +65,15 @@ public final class OutlierPassages {
                 count++;
             }
         }
-        if (count < FEWEST) {
+        if (count < MIN_PASSAGES) {
             return;
         }
         double mean = sum / count;
-        double unit = Math.sqrt(Math.max(0, squares / count - mean * mean)) + LEAST_DEVIATION;
+        double unit = Math.sqrt(Math.max(0, squares / count - mean * mean)) + MIN_DEVIATION;
         for (int from = 0; from + size <= paragraphs; from++) {
             float own = (float) ((values[from * LONGEST + size - 1] - mean) / unit);
             for (int p = from; p < from + size; p++) {
-                if (own < deviation[p]) { // which NaN is not
+                if (own < deviation[p]) { // false for NaN
                     deviation[p] = own;
                     first[p] = from;
                     length[p] = size;
@@ -86,22 +82,20 @@ public final class OutlierPassages {
         }
     }
 
-    /** How far the passage around a paragraph is from the mean, in standard deviations; negative if below. */
+    /** Returns the z-score of the passage around a paragraph. */
     public float deviation(int paragraph) {
         return deviation[paragraph];
     }
 
-    /** The first paragraph of that passage. */
     public int first(int paragraph) {
         return first[paragraph];
     }
 
-    /** Its last paragraph. */
     public int last(int paragraph) {
         return first[paragraph] + length[paragraph] - 1;
     }
 
-    /** How many paragraphs it has. */
+    /** Returns the number of paragraphs in the passage around a paragraph. */
     public int length(int paragraph) {
         return length[paragraph];
     }

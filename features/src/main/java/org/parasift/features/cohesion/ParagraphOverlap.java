@@ -1,38 +1,38 @@
 package org.parasift.features.cohesion;
 
-import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 
 /**
- * How much of each paragraph stands in one earlier or one later paragraph too. A paragraph is a set of numbered items, such
- * as words or trigrams, with weights. Reusable and not thread-safe.
+ * Measures how much of each paragraph also appears in a single earlier or later paragraph. A paragraph is a set of
+ * weighted items, such as words or trigrams. Reusable and not thread-safe.
  *
- * <p>Every item has a list of the paragraphs it occurs in; of an item that occurs in very many only the
- * {@value #LOOK_BACK} latest are looked at, so that the work grows with the number of items whatever the article.
+ * <p>Each item has a linked list of the paragraphs that contain it. Only the latest {@value #LOOK_BACK} are visited, so
+ * the running time is linear in the number of items.
  */
 public final class ParagraphOverlap {
     private static final int LOOK_BACK = 64;
 
-    /** For each item its latest entry + 1, 0 for none. */
+    /** The latest entry of each item plus 1, or 0 if it has none. */
     private int[] latest = new int[1024];
 
-    /** One entry for each item of each paragraph. */
+    /** The paragraph of each entry. There is one entry per distinct item of a paragraph. */
     private int[] paragraphOf = new int[1024];
 
-    /** For each entry the previous one of the same item + 1, 0 for none. */
+    /** The previous entry of the same item plus 1, or 0 if there is none. */
     private int[] earlier = new int[1024];
 
     private int entries;
 
-    /** The number of items of each paragraph, and of those that another paragraph has too. */
+    /** The number of items in each paragraph, and the number that also appear in another. */
     private int[] size = new int[64];
 
     private int[] elsewhere = new int[64];
-    /** The weight of all items of each paragraph. */
+    /** The total weight of each paragraph's items. */
     private double[] all = new double[64];
 
-    /** The weight of the items that each paragraph has in common with the one begun last. */
+    /** The weight of the items that each paragraph shares with the current one. */
     private double[] common = new double[64];
-    /** The paragraphs that have any in common with it. */
+    /** The paragraphs that share an item with the current one. */
     private int[] touched = new int[64];
 
     private int touchedCount;
@@ -42,40 +42,25 @@ public final class ParagraphOverlap {
     private float[] similarity = new float[64];
     private int[] mostSimilar = new int[64];
 
-    /** Forgets everything; at most so many items can be added to so many paragraphs. */
-    void clear(int mostItems, int paragraphs) {
+    /** Resets the state and reserves space for an article. */
+    void clear(int maxItems, int paragraphs) {
         entries = 0;
-        if (latest.length < mostItems) {
-            int capacity = Math.max(mostItems, 2 * latest.length);
-            paragraphOf = new int[capacity];
-            earlier = new int[capacity];
-            latest = new int[capacity];
-        }
-        if (all.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * all.length);
-            size = new int[capacity];
-            elsewhere = new int[capacity];
-            all = new double[capacity];
-            common = new double[capacity];
-            touched = new int[capacity];
-            inEarlier = new float[capacity];
-            inLater = new float[capacity];
-            ofEarlier = new float[capacity];
-            similarity = new float[capacity];
-            mostSimilar = new int[capacity];
-        }
-        Arrays.fill(latest, 0, mostItems, 0);
-        Arrays.fill(size, 0, paragraphs, 0);
-        Arrays.fill(elsewhere, 0, paragraphs, 0);
-        Arrays.fill(all, 0, paragraphs, 0);
-        Arrays.fill(common, 0, paragraphs, 0);
-        Arrays.fill(inLater, 0, paragraphs, 0);
+        latest = Buffers.zeroed(latest, maxItems);
+        paragraphOf = Buffers.fit(paragraphOf, maxItems);
+        earlier = Buffers.fit(earlier, maxItems);
+        size = Buffers.zeroed(size, paragraphs);
+        elsewhere = Buffers.zeroed(elsewhere, paragraphs);
+        all = Buffers.zeroed(all, paragraphs);
+        common = Buffers.zeroed(common, paragraphs);
+        touched = Buffers.fit(touched, paragraphs);
+        inEarlier = Buffers.fit(inEarlier, paragraphs);
+        inLater = Buffers.zeroed(inLater, paragraphs);
+        ofEarlier = Buffers.fit(ofEarlier, paragraphs);
+        similarity = Buffers.fit(similarity, paragraphs);
+        mostSimilar = Buffers.fit(mostSimilar, paragraphs);
     }
 
-    /**
-     * Adds an item to a paragraph; paragraphs come in order, each is {@link #end ended}. A second time does nothing, nor
-     * does an item without weight.
-     */
+    /** Adds an item, unless it is a repeat or has no weight. Add paragraphs in order and {@link #end} each one. */
     void add(int paragraph, int item, float weight) {
         int last = latest[item];
         if (weight <= 0 || (last != 0 && paragraphOf[last - 1] == paragraph)) {
@@ -93,7 +78,7 @@ public final class ParagraphOverlap {
         }
     }
 
-    /** Adds so many items of weight 1 that no other paragraph has, and this one not twice. */
+    /** Adds items of weight 1 that occur only once in the article. */
     void addUnique(int paragraph, int count) {
         size[paragraph] += count;
         all[paragraph] += count;
@@ -111,7 +96,7 @@ public final class ParagraphOverlap {
         }
     }
 
-    /** Ends a paragraph: finds which of those before it has most in common with it. */
+    /** Finishes a paragraph and finds the earlier one that overlaps it most. */
     void end(int paragraph) {
         int count = touchedCount;
         touchedCount = 0;
@@ -135,32 +120,32 @@ public final class ParagraphOverlap {
         }
     }
 
-    /** The greatest share of a paragraph that stands in one earlier paragraph. */
+    /** Returns the largest fraction of a paragraph that appears in one earlier paragraph. */
     public float inEarlier(int paragraph) {
         return inEarlier[paragraph];
     }
 
-    /** The greatest share of a paragraph that stands in one later paragraph. */
+    /** Returns the largest fraction of a paragraph that appears in one later paragraph. */
     public float inLater(int paragraph) {
         return inLater[paragraph];
     }
 
-    /** The greatest share of an earlier paragraph that stands in this one. */
+    /** Returns the largest fraction of an earlier paragraph that appears in this one. */
     public float ofEarlier(int paragraph) {
         return ofEarlier[paragraph];
     }
 
-    /** The share of a paragraph's items that stand in any other. */
+    /** Returns the fraction of a paragraph's items that appear in any other paragraph. */
     public float inAny(int paragraph) {
         return size[paragraph] == 0 ? 0 : (float) elsewhere[paragraph] / size[paragraph];
     }
 
-    /** The earlier paragraph that has most in common with a paragraph, or -1. */
+    /** Returns the earlier paragraph that overlaps this one most, or -1. */
     public int mostSimilar(int paragraph) {
         return mostSimilar[paragraph];
     }
 
-    /** The Jaccard similarity of the two: what they have in common, among all that they have. */
+    /** Returns the weighted Jaccard similarity to the {@link #mostSimilar} paragraph. */
     public float similarity(int paragraph) {
         return similarity[paragraph];
     }

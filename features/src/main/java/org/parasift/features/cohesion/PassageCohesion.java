@@ -1,6 +1,6 @@
 package org.parasift.features.cohesion;
 
-import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 
 /**
@@ -13,13 +13,13 @@ public final class PassageCohesion {
 
     private final OutlierPassages byWords = new OutlierPassages();
     private final OutlierPassages byMeaning = new OutlierPassages();
-    /** The summed idf of the words of each passage, see {@link #place}. */
+    /** The total idf of each passage's words, indexed by {@link #place}. */
     private double[] all = new double[64 * LONGEST];
 
-    /** The same of the words that no prose outside the passage has. */
+    /** The total idf of the words that appear in no prose outside the passage. */
     private double[] inside = new double[64 * LONGEST];
 
-    /** The same of those of them that stand in two of its paragraphs. */
+    /** The part of {@link #inside} from words that appear in at least two of the passage's paragraphs. */
     private double[] recurring = new double[64 * LONGEST];
 
     private float[] bridge = new float[64];
@@ -39,48 +39,42 @@ public final class PassageCohesion {
         lookAround(content, meaning, paragraphs);
     }
 
-    /** The passages that share the smallest part of their words with prose outside. */
+    /** Returns the passages with the lowest word overlap with the other prose. */
     public OutlierPassages byWords() {
         return byWords;
     }
 
-    /** The passages with the smallest cosine with all other prose. */
+    /** Returns the passages with the lowest cosine with the other prose. */
     public OutlierPassages byMeaning() {
         return byMeaning;
     }
 
-    /** The cosine of the prose right before the passage {@link #byMeaning} around a paragraph with that right after it. */
+    /** Returns the cosine between the prose before and after a paragraph's {@link #byMeaning} passage. */
     public float bridge(int paragraph) {
         return bridge[paragraph];
     }
 
-    /** The cosine of the same passage with the prose right before and right after it. */
+    /** Returns the cosine between that passage and the prose around it. */
     public float withAround(int paragraph) {
         return withAround[paragraph];
     }
 
-    /** The share of the same passage's words that stand in two of its paragraphs but in no prose outside. */
+    /** Returns the fraction of that passage's words that recur in it but appear in no other prose. */
     public float ownWords(int paragraph) {
         int passage = place(byMeaning.first(paragraph), byMeaning.last(paragraph));
         return all[passage] > 0 ? (float) (recurring[passage] / all[passage]) : 0;
     }
 
     /**
-     * Enters the idf of every word of a passage once, at the shortest passage that it counts for; {@link #compareWords}
-     * adds up the longer ones. Sums of these numbers are exact in any order.
+     * Adds each word's idf once, to the shortest passage that it counts for. {@link #compareWords} accumulates the
+     * longer passages. These sums are exact in any order.
      */
     private void addWords(ContentWords content, int paragraphs) {
-        if (all.length < paragraphs * LONGEST) {
-            int capacity = Math.max(paragraphs * LONGEST, 2 * all.length);
-            all = new double[capacity];
-            inside = new double[capacity];
-            recurring = new double[capacity];
-            bridge = new float[capacity / LONGEST];
-            withAround = new float[capacity / LONGEST];
-        }
-        Arrays.fill(all, 0, paragraphs * LONGEST, 0);
-        Arrays.fill(inside, 0, paragraphs * LONGEST, 0);
-        Arrays.fill(recurring, 0, paragraphs * LONGEST, 0);
+        all = Buffers.zeroed(all, paragraphs * LONGEST);
+        inside = Buffers.zeroed(inside, paragraphs * LONGEST);
+        recurring = Buffers.zeroed(recurring, paragraphs * LONGEST);
+        bridge = Buffers.fit(bridge, paragraphs);
+        withAround = Buffers.fit(withAround, paragraphs);
         for (int p = 0; p < paragraphs; p++) {
             int farthest = Math.max(0, p - LONGEST + 1);
             for (int i = content.first(p); i < content.end(p); i++) {
@@ -98,21 +92,21 @@ public final class PassageCohesion {
                     }
                 }
             }
-            // What has been added to a passage that begins earlier belongs to those that begin later too.
+            // Words counted for a passage that starts earlier also count for those that start later.
             for (int from = farthest + 1; from <= p; from++) {
                 all[place(from, p)] += all[place(from - 1, p)];
             }
         }
     }
 
-    /** Where the numbers of a passage stand: by its first paragraph, then by its length. */
+    /** Returns the array index of a passage, ordered by first paragraph and then by length. */
     private static int place(int first, int last) {
         return first * LONGEST + last - first;
     }
 
     /**
-     * Finds, for the passages that begin with a paragraph, the share of words that prose outside has, weighted by idf. A
-     * passage that has all prose in it is left out.
+     * Computes the idf-weighted word overlap with the other prose for each passage that starts at a paragraph. A
+     * passage that contains all the prose is skipped.
      */
     private void compareWords(ContentWords content, int from, int longest, int prose) {
         int left = prose;
@@ -129,13 +123,13 @@ public final class PassageCohesion {
         }
     }
 
-    /** Finds, for the same passages, the cosine with all prose outside. */
+    /** Computes the cosine with the other prose for each passage that starts at a paragraph. */
     private void compareMeaning(ContentWords content, SemanticCohesion meaning, int from, int longest) {
         DotProducts products = meaning.products();
         int left = meaning.prose();
         double square = 0;
         double withProse = 0;
-        // Of the prose in the passage: its product with the passage, with all prose and with itself.
+        // Dot products of the passage's prose with the passage, with all prose and with itself.
         double own = 0;
         double ownWithProse = 0;
         double ownSquare = 0;
@@ -163,7 +157,7 @@ public final class PassageCohesion {
         }
     }
 
-    /** Compares the passages by meaning with what stands around them; neighbours often share one. */
+    /** Compares each semantic outlier passage with the prose around it. Adjacent paragraphs reuse the result. */
     private void lookAround(ContentWords content, SemanticCohesion meaning, int paragraphs) {
         for (int p = 0; p < paragraphs; p++) {
             int first = byMeaning.first(p);

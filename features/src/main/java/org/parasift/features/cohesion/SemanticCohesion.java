@@ -1,6 +1,7 @@
 package org.parasift.features.cohesion;
 
 import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 import org.parasift.features.text.WordTable;
 
@@ -9,32 +10,31 @@ import org.parasift.features.text.WordTable;
  * content words' vectors. Reusable and not thread-safe.
  */
 public final class SemanticCohesion {
-    /** Each paragraph is compared with at most so many prose paragraphs, evenly spread over the article. */
+    /** The maximum number of prose paragraphs that a paragraph is compared with, spread evenly over the article. */
     private static final int COMPARED = 64;
 
-    /** How far to look for the prose before and after a passage, and how many paragraphs of it are taken. */
+    /** The search distance for prose on each side of a passage, and the number of paragraphs used. */
     private static final int REACH = 4;
 
     private static final int TAKEN = 2;
 
-    /** Paragraphs up to this distance are near. */
+    /** The maximum distance at which paragraphs count as near. */
     private static final int NEAR = 2;
 
-    /** In place of the cosine with a paragraph beyond the first or the last. */
+    /** The default cosine when there is no previous or next paragraph. */
     private static final float NO_NEIGHBOUR = -0.1f;
 
     private final WordVectors wordVectors = new WordVectors();
-    /** Passages with all that is looked at around them are within this distance. */
+    /** Covers the longest passage and the search distance on both sides. */
     private final DotProducts products = new DotProducts(2 * REACH + OutlierPassages.LONGEST - 1);
 
     private final NearestParagraphs nearest = new NearestParagraphs();
     private int dimensions;
-    /** The vector of each paragraph, an array of its own: only so the compiler adds several dimensions at once. */
+    /** One array per paragraph, which allows the JIT compiler to vectorize the additions. */
     private float[][] vectors = new float[0][];
 
     private float[] lengths = new float[0];
     private int paragraphs;
-    /** The prose paragraphs. */
     private int[] prose = new int[0];
 
     private int proseCount;
@@ -46,13 +46,12 @@ public final class SemanticCohesion {
     private float[] withAround = new float[0];
     private float[] sorted = new float[0];
     private float median;
-    /** The prose before and after a passage, and the passage. */
+    /** The indices of the prose before a passage, the prose after it, and the passage itself. */
     private final int[] around = new int[2 * TAKEN + OutlierPassages.LONGEST];
 
     private float bridgeOfLast;
     private float withAroundOfLast;
 
-    /** Compares the paragraphs of an article. */
     public void find(ContentWords content, int count, WordTable table) {
         paragraphs = count;
         reserve(table.dimensions());
@@ -88,47 +87,47 @@ public final class SemanticCohesion {
         findNearest();
     }
 
-    /** The cosine of a paragraph with all other prose. */
+    /** Returns the cosine between a paragraph and all other prose. */
     public float withRest(int paragraph) {
         return withRest[paragraph];
     }
 
-    /** The median of the cosines of all prose paragraphs with the rest. */
+    /** Returns the median {@link #withRest} of the prose paragraphs. */
     public float median() {
         return median;
     }
 
-    /** The cosine with the paragraph before. */
+    /** Returns the cosine with the previous paragraph. */
     public float withPrevious(int paragraph) {
         return paragraph > 0 ? withNext[paragraph - 1] : NO_NEIGHBOUR;
     }
 
-    /** The cosine with the paragraph after. */
+    /** Returns the cosine with the next paragraph. */
     public float withNext(int paragraph) {
         return withNext[paragraph];
     }
 
-    /** The cosine of a paragraph with the prose that is not near. */
+    /** Returns the cosine with the prose more than two paragraphs away. */
     public float withFar(int paragraph) {
         return withFar[paragraph];
     }
 
-    /** The cosine of the prose right before a paragraph with that right after it. */
+    /** Returns the cosine between the prose before a paragraph and the prose after it. */
     public float bridge(int paragraph) {
         return bridge[paragraph];
     }
 
-    /** The cosine of a paragraph with the prose right before and right after it. */
+    /** Returns the cosine between a paragraph and the prose around it. */
     public float withAround(int paragraph) {
         return withAround[paragraph];
     }
 
-    /** The greatest cosines of each paragraph with single prose paragraphs that are not near. */
+    /** Returns each paragraph's highest cosines with prose paragraphs more than two away. */
     public NearestParagraphs nearest() {
         return nearest;
     }
 
-    /** Compares a passage of at most four paragraphs with the prose right before and right after it. */
+    /** Compares a passage of at most four paragraphs with the prose around it. */
     void lookAround(ContentWords content, int first, int last) {
         int from = Math.max(0, first - REACH);
         int to = Math.min(paragraphs - 1, last + REACH);
@@ -157,17 +156,17 @@ public final class SemanticCohesion {
                 beforeSquare + 2 * across + afterSquare);
     }
 
-    /** The cosine of the prose before with the prose after the passage that {@link #lookAround} was called for last. */
+    /** Returns the cosine between the prose before and after the passage of the last {@link #lookAround}. */
     float bridgeOfLast() {
         return bridgeOfLast;
     }
 
-    /** The cosine of that passage with the prose before and after. */
+    /** Returns the cosine between that passage and the prose around it. */
     float withAroundOfLast() {
         return withAroundOfLast;
     }
 
-    /** How many paragraphs are prose. */
+    /** Returns the number of prose paragraphs. */
     int prose() {
         return proseCount;
     }
@@ -197,14 +196,14 @@ public final class SemanticCohesion {
         return DotProducts.cosine(products.withProse(p) - near, products.of(p, p), square);
     }
 
-    /** Compares each paragraph with the prose paragraphs that are not near; two such are compared once. */
+    /** Compares each paragraph with the distant prose paragraphs, computing each pair once. */
     private void findNearest() {
         nearest.clear(paragraphs);
         int compared = Math.min(proseCount, COMPARED);
         int step = Math.max(proseCount, COMPARED);
         int next = 0;
         for (int p = 0; p < paragraphs; p++) {
-            // Those compared are prose number 0, step / 64, 2 step / 64 …; those up to `next` have met p before.
+            // The sample is prose 0, step / 64, 2 * step / 64 and so on. A sampled p has met those before `next`.
             boolean own = next < compared && prose[(int) ((long) next * step / COMPARED)] == p;
             for (int k = own ? next + 1 : 0; k < compared; k++) {
                 int q = prose[(int) ((long) k * step / COMPARED)];
@@ -239,16 +238,13 @@ public final class SemanticCohesion {
                 vectors[p] = new float[dimensions];
             }
         }
-        if (lengths.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * lengths.length);
-            lengths = new float[capacity];
-            prose = new int[capacity];
-            withRest = new float[capacity];
-            withNext = new float[capacity];
-            withFar = new float[capacity];
-            bridge = new float[capacity];
-            withAround = new float[capacity];
-            sorted = new float[capacity];
-        }
+        lengths = Buffers.fit(lengths, paragraphs);
+        prose = Buffers.fit(prose, paragraphs);
+        withRest = Buffers.fit(withRest, paragraphs);
+        withNext = Buffers.fit(withNext, paragraphs);
+        withFar = Buffers.fit(withFar, paragraphs);
+        bridge = Buffers.fit(bridge, paragraphs);
+        withAround = Buffers.fit(withAround, paragraphs);
+        sorted = Buffers.fit(sorted, paragraphs);
     }
 }

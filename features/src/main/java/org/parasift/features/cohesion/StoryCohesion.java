@@ -1,6 +1,6 @@
 package org.parasift.features.cohesion;
 
-import java.util.Arrays;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.ContentWords;
 
 /**
@@ -14,17 +14,12 @@ public final class StoryCohesion {
     /**
      * Compares the paragraphs of an article.
      *
-     * @param story for each paragraph whether it is surely part of the story
-     * @param shares room for a number a paragraph: the share of its content words, weighted by idf, that other paragraphs of
-     *     the story have
-     * @param missing room for a number a paragraph: the idf of all others
+     * @param story whether each paragraph is confidently part of the story
+     * @param shares receives the idf-weighted fraction of each paragraph's words that other story paragraphs contain
+     * @param missing receives the total idf of each paragraph's remaining words
      */
     public void find(ContentWords content, int paragraphs, boolean[] story, float[] shares, float[] missing) {
-        int size = content.size();
-        if (stories.length < size) {
-            stories = new int[Math.max(size, 2 * stories.length)];
-        }
-        Arrays.fill(stories, 0, size, 0);
+        stories = Buffers.zeroed(stories, content.size());
         for (int p = 0; p < paragraphs; p++) {
             for (int i = content.first(p); story[p] && i < content.end(p); i++) {
                 stories[content.word(i)]++;

@@ -7,14 +7,14 @@ import org.parasift.features.text.ContentWords;
 import org.parasift.features.text.WordTable;
 
 /**
- * The vectors of an article's content words. They are fetched all together and converted to floats once, for words recur;
- * the compiler vectorises the addition of floats, not that of bytes. Reusable and not thread-safe.
+ * Caches the vectors of an article's content words as floats. Words recur, so each is converted once, and the JIT
+ * compiler vectorizes the addition of floats but not of bytes. Reusable and not thread-safe.
  */
 final class WordVectors {
-    /** The vectors of so many words are kept, so that memory stays small; those of further words are converted each time. */
-    private static final int MOST = 1024;
+    /** Limits memory use. The vectors of further words are converted on every use. */
+    private static final int MAX_CACHED = 1024;
 
-    /** The vector of each word: one that the table has ready, or that in {@link #own}. */
+    /** The vector of each word, from the table's cache or from {@link #own}. */
     private float[][] vectors = new float[0][];
 
     private float[][] own = new float[0][];
@@ -23,12 +23,11 @@ final class WordVectors {
     private float[] scratch = new float[0];
     private @Nullable WordTable table;
 
-    /** Fetches the vectors of an article's words. */
     void read(ContentWords content, WordTable from) {
         table = from;
-        size = Math.min(MOST, content.size());
+        size = Math.min(MAX_CACHED, content.size());
         reserve(from.dimensions());
-        // The ends of each before the rest of any: so the processor waits for many words at once, not one by one.
+        // Touch both ends of every vector first, so that the cache misses overlap.
         for (int word = 0; word < size; word++) {
             int row = content.row(word);
             float[] ready = row < 0 ? null : from.ready(row);
@@ -45,7 +44,7 @@ final class WordVectors {
         }
     }
 
-    /** Writes the vector of a paragraph: the sum over its words, in their order. */
+    /** Writes the vector of a paragraph: the sum of its words' vectors, in order. */
     void sum(ContentWords content, int p, float[] into) {
         Arrays.fill(into, 0);
         int end = content.end(p);
@@ -63,7 +62,7 @@ final class WordVectors {
         }
     }
 
-    /** The first place from {@code i} on of a word that has a vector. */
+    /** Returns the first position at or after {@code i} whose word has a vector. */
     private static int next(ContentWords content, int i, int end) {
         int place = i;
         while (place < end && content.row(content.word(place)) < 0) {
@@ -95,7 +94,7 @@ final class WordVectors {
         }
         if (own.length < size) {
             int known = own.length;
-            own = Arrays.copyOf(own, Math.min(MOST, Math.max(size, 2 * known)));
+            own = Arrays.copyOf(own, Math.min(MAX_CACHED, Math.max(size, 2 * known)));
             vectors = own.clone();
             for (int word = known; word < own.length; word++) {
                 own[word] = new float[dimensions];

@@ -3,29 +3,25 @@ package org.parasift.features.hash;
 import java.util.Arrays;
 
 /**
- * Numbers different 64-bit keys, from 0 in the order in which they first occur. The keys must be hashes: their low bits say
- * where they are kept. Reusable; owned by one thread while keys are added.
+ * Assigns consecutive numbers to distinct 64-bit keys, in order of first occurrence. The keys must be hashes, because
+ * their low bits select the slot. Reusable, and not thread-safe while keys are added.
  */
 public final class DistinctKeys {
-    /** Open addressing: {@code base + 1 + number}. Raising {@code base} above all that is written frees all slots at once. */
+    /** Open addressing. A slot holds {@code base + 1 + number}, so raising {@code base} clears all slots. */
     private int[] slots = new int[4 * 512];
 
     private int base;
 
     private long[] keys = new long[512];
-    /** One less than the number of slots in use: as many as the article at hand may need, whatever there was before. */
+    /** The number of slots in use minus 1. It is sized for the current article, not for the largest so far. */
     private int mask;
 
-    /** How many keys fit into the slots in use. */
+    /** The number of keys that fit in the slots in use. */
     private int room;
 
     private int size;
 
-    /**
-     * Forgets all keys.
-     *
-     * @param likely how many keys there are at most, or an estimate; space grows with the keys that there are
-     */
+    /** Removes all keys. {@code likely} estimates the next number of keys; the table grows if there are more. */
     public void clear(int likely) {
         base += size;
         size = 0;
@@ -41,12 +37,12 @@ public final class DistinctKeys {
         return size;
     }
 
-    /** The keys by their numbers, {@link #size} of them; to be read only. */
+    /** Returns the backing array of keys, indexed by number. It must not be modified. */
     public long[] keys() {
         return keys;
     }
 
-    /** The number of a key, which is added if it is new; then the number equals {@link #size()} as it was before. */
+    /** Returns the number of a key. A new key is added and gets the previous {@link #size()} as its number. */
     public int number(long key) {
         int slot = (int) key & mask;
         while (true) {
@@ -67,7 +63,7 @@ public final class DistinctKeys {
         }
     }
 
-    /** The number of a key, or -1 if it has none. */
+    /** Returns the number of a key, or -1 if it is absent. */
     public int find(long key) {
         int slot = (int) key & mask;
         int number = slots[slot] - base - 1;
@@ -93,7 +89,7 @@ public final class DistinctKeys {
         }
     }
 
-    /** The slot for a key that has none. */
+    /** Returns the empty slot for a new key. */
     private int free(long key) {
         int slot = (int) key & mask;
         while (slots[slot] != 0) {

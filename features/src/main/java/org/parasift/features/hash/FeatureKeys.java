@@ -1,12 +1,12 @@
 package org.parasift.features.hash;
 
-/** How names and tokens become 64-bit keys. What is written here is part of the model format. */
+/** Hashes names and tokens to 64-bit keys. The algorithm is part of the model format. */
 public final class FeatureKeys {
     private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
     private FeatureKeys() {}
 
-    /** The key of a feature that is known by its name. */
+    /** Returns the key of a named feature. */
     public static long of(String name) {
         long key = 0;
         for (int i = 0; i < name.length(); i++) {
@@ -15,7 +15,7 @@ public final class FeatureKeys {
         return key;
     }
 
-    /** One step of a running key: every bit of both arguments reaches the whole result. */
+    /** Combines a running key with the next value. Every bit of both arguments affects the result. */
     public static long mix(long key, long next) {
         long mixed = (key ^ next) * MULTIPLIER;
         return mixed ^ (mixed >>> 32);

@@ -1,11 +1,11 @@
 package org.parasift.features.hash;
 
 /**
- * A hash table from 64-bit keys to their row numbers: open addressing in one flat array. Immutable and thread-safe.
+ * Maps 64-bit keys to row numbers by open addressing in one array. Immutable and thread-safe.
  *
- * <p>A slot is one long: the low bits of the key above, row + 1 below, 0 for empty. The high bits of the key say where to
- * look first, so place and slot together tell keys apart, but for the few bits by which collisions move a key along; a key
- * that is not in the table is mistaken for one that is with a probability below 1e-9.
+ * <p>A slot is a long with the key's low bits above the row plus 1, or 0 if it is empty. The key's high bits select the
+ * first slot to probe. Position and contents therefore identify a key, except for the few bits lost to probing. The
+ * probability of a false match for an absent key is below 1e-9.
  */
 public final class KeyIndex {
     private final int size;
@@ -14,20 +14,20 @@ public final class KeyIndex {
     private final int rowBits;
     private final long rowMask;
     private final long mask;
-    /** The bits of a slot that are of the key. */
+    /** The bits of a slot that hold the key. */
     private final long keyMask;
 
-    /** An index of whole keys, each once. */
+    /** Creates an index of distinct 64-bit keys. */
     public KeyIndex(long[] keys) {
         this(keys, Long.SIZE, new int[0]);
     }
 
     /**
-     * An index in which the row of {@code keys[i]} is {@code i}.
+     * Creates an index in which the row of {@code keys[i]} is {@code i}.
      *
-     * @param bits how many high bits of a key count; the others must be zero in {@code keys}
-     * @param notes a number of at most {@code 64 - bits} bits kept beside each key, or none at all: then all are 0
-     * @throws IllegalArgumentException if a key comes twice
+     * @param bits the number of significant high bits; the others must be zero in {@code keys}
+     * @param notes one number of at most {@code 64 - bits} bits per key; if empty, all notes are 0
+     * @throws IllegalArgumentException if a key is repeated
      */
     public KeyIndex(long[] keys, int bits, int[] notes) {
         int capacity = Math.max(4, Integer.highestOneBit(Math.max(1, keys.length)) * 4);
@@ -63,7 +63,7 @@ public final class KeyIndex {
         }
     }
 
-    /** A mask of the high bits of a key. */
+    /** Returns a mask of the high bits of a key. */
     public static long high(int bits) {
         return -1L << (Long.SIZE - bits);
     }
@@ -72,16 +72,15 @@ public final class KeyIndex {
         return size;
     }
 
-    /** The row of a key, or -1. */
+    /** Returns the row of a key, or -1. */
     public int row(long key) {
         int slot = (int) (key >>> shift);
         return foundRow(entry(key & mask, slot, slots[slot])) - 1;
     }
 
     /**
-     * Looks up the keys from one place to another and writes for each an entry that {@link #foundRow} and
-     * {@link #foundNote} read. Reading the first slot of all keys before comparing any lets the processor wait for many
-     * of them at once.
+     * Looks up a range of keys and writes one entry per key for {@link #foundRow} and {@link #foundNote}. It reads the
+     * first slot of every key before comparing any, so that the cache misses overlap.
      */
     public void find(long[] keys, int from, int to, long[] into) {
         for (int i = from; i < to; i++) {
@@ -91,7 +90,7 @@ public final class KeyIndex {
             long key = keys[i] & mask;
             long found = into[i];
             long difference = (found ^ (key << rowBits)) & keyMask;
-            // One branch, seldom taken: the slot is that of another key.
+            // The only branch, rarely taken: the slot holds another key.
             if (((difference | -difference) & (found | -found)) < 0) {
                 found = entry(key, (int) (keys[i] >>> shift), found);
             }
@@ -99,17 +98,17 @@ public final class KeyIndex {
         }
     }
 
-    /** The row + 1 of an entry that was found, 0 if the key has no row. */
+    /** Returns an entry's row plus 1, or 0 if the key was absent. */
     public int foundRow(long found) {
         return (int) (found & rowMask);
     }
 
-    /** The note of an entry that was found, 0 if the key has no row. */
+    /** Returns an entry's note, or 0 if the key was absent. */
     public int foundNote(long found) {
         return (int) (found >>> rowBits);
     }
 
-    /** The slot of a key, or 0. */
+    /** Probes for a key and returns the contents of its slot, or 0. */
     private long entry(long key, int home, long first) {
         long wanted = key << rowBits;
         int last = slots.length - 1;

@@ -9,8 +9,8 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * An article in flat arrays: its chars, its tokens, and where each paragraph begins and ends in both. Reusable and owned by
- * one thread; in use it stops allocating.
+ * Holds an article's characters, tokens and paragraph boundaries in flat arrays. Reusable and not thread-safe. A reused
+ * instance stops allocating.
  */
 public final class ArticleText {
     private char[] chars = new char[4096];
@@ -19,19 +19,19 @@ public final class ArticleText {
     private int[] start = new int[64];
     private int[] end = new int[64];
     private int[] block = new int[64];
-    /** The first token of each paragraph, and last the number of all tokens. */
+    /** The first token of each paragraph, followed by the total number of tokens. */
     private int[] firstToken = new int[65];
 
     private final Tokens ownTokens = new Tokens();
     private Tokens tokens = ownTokens;
     private @Nullable TokenizedArticle source;
 
-    /** Whether this is the text of that very object. */
+    /** Tests whether this text was read from that same object. */
     public boolean isOf(TokenizedArticle tokenized) {
         return source == tokenized;
     }
 
-    /** Takes over an article that has been tokenized. */
+    /** Reads a tokenized article, reusing its tokens unless normalization moves characters. */
     public void read(TokenizedArticle tokenized) {
         if (copy(tokenized.article())) {
             tokenize(tokenized.tokenizer());
@@ -78,7 +78,7 @@ public final class ArticleText {
         setParagraph(0, 0, length, 0);
     }
 
-    /** The chars of the whole article, normalized; there may be others behind each paragraph. To be read only. */
+    /** Returns the normalized characters, which may have padding after each paragraph. Do not modify them. */
     public char[] chars() {
         return chars;
     }
@@ -87,22 +87,21 @@ public final class ArticleText {
         return paragraphs;
     }
 
-    /** Where a paragraph begins in {@link #chars()}. */
+    /** Returns the start of a paragraph in {@link #chars()}. */
     public int start(int paragraph) {
         return start[paragraph];
     }
 
-    /** Where it ends, exclusive. */
+    /** Returns the end of a paragraph, exclusive. */
     public int end(int paragraph) {
         return end[paragraph];
     }
 
-    /** The number of chars of a paragraph. */
     public int length(int paragraph) {
         return end[paragraph] - start[paragraph];
     }
 
-    /** The number of the block that a paragraph stands in; blocks are separated by blank lines. */
+    /** Returns the index of a paragraph's block. Blocks are separated by blank lines. */
     public int block(int paragraph) {
         return block[paragraph];
     }
@@ -111,12 +110,12 @@ public final class ArticleText {
         return tokens;
     }
 
-    /** The number of a paragraph's first token in {@link #tokens()}. */
+    /** Returns the index of a paragraph's first token in {@link #tokens()}. */
     public int firstToken(int paragraph) {
         return firstToken[paragraph];
     }
 
-    /** The number after that of its last token. */
+    /** Returns the index after a paragraph's last token. */
     public int endToken(int paragraph) {
         return firstToken[paragraph + 1];
     }
@@ -134,7 +133,7 @@ public final class ArticleText {
         return changed;
     }
 
-    /** Its chars are normalized, so that neither invisible marks nor the form of accents change a feature. */
+    /** Normalizes the paragraph, so that invisible characters and the encoding of accents do not affect features. */
     private void setParagraph(int p, int newStart, int newEnd, int newBlock) {
         start[p] = newStart;
         end[p] = Tokenizer.normalize(chars, newStart, newEnd);

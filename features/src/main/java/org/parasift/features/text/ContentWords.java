@@ -7,36 +7,36 @@ import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
 /**
- * The content words of an article by their {@link Stemmer stems}: which paragraphs have which, and where else each occurs.
+ * Indexes an article's content words by {@link Stemmer stem} and records the paragraphs that contain each one. Reusable
+ * and not thread-safe.
  *
- * <p>Every different word gets a number, counted from 0. A list holds the different words of the first paragraph, then
- * those of the second, and so on; a <em>place</em> is a place in that list. Reusable and not thread-safe.
+ * <p>Distinct words are numbered from 0. One list holds the distinct words of each paragraph in turn, and a
+ * <em>place</em> is an index into that list.
  */
 public final class ContentWords {
-    /** Prose has at least so many words, and ends as a sentence does. */
+    /** The minimum number of words in a prose paragraph, which must also end like a sentence. */
     private static final int PROSE_WORDS = 8;
 
-    /** In place of a content word: the word is none. */
+    /** Marks a word that is not a content word. */
     private static final int NONE = -1;
 
-    /** In place of a content word: the form of the token decides, see {@link Stemmer#dependsOnForm}. */
+    /** Marks a word whose stem depends on the token; see {@link Stemmer#dependsOnForm}. */
     private static final int BY_FORM = -2;
 
-    /** In place of a later paragraph: there is none; its negative for no earlier one. Out of reach of any difference. */
+    /** Means no later paragraph, or no earlier one if negated. It exceeds any real distance. */
     public static final int FAR = 1 << 30;
 
-    /** How many tokens are looked at at a time. */
     private static final int BATCH = 512;
 
     private final int[] candidates = new int[BATCH];
     private final DistinctKeys stems = new DistinctKeys();
-    /** The content word that each word of the vocabulary is. */
+    /** Maps each vocabulary word to its content word. */
     private int[] contentWord = new int[512];
 
     private long[] scratch = new long[512];
     private float[] idf = new float[512];
     private int[] rows = new int[512];
-    /** The number of prose paragraphs that each word occurs in. */
+    /** The number of prose paragraphs that contain each word. */
     private int[] prose = new int[512];
 
     private int[] firstParagraph = new int[512];
@@ -50,7 +50,7 @@ public final class ContentWords {
 
     private boolean[] name = new boolean[1024];
     private int[] paragraphOf = new int[1024];
-    /** The paragraphs before and after each place that have the same word. */
+    /** The previous and next paragraphs that contain the word at each place. */
     private int[] before = new int[1024];
 
     private int[] after = new int[1024];
@@ -58,9 +58,11 @@ public final class ContentWords {
     private boolean[] isProse = new boolean[64];
     private int entries;
 
-    /** Finds the content words of an article; without a table of words each has an idf of 1 and no vector. */
+    /** Finds the content words of an article. Without a table, every word has idf 1 and no vector. */
     public void read(ArticleText text, ParagraphLayout layout, Vocabulary vocabulary, @Nullable WordTable table) {
-        reserve(vocabulary.size(), text.paragraphs());
+        contentWord = Buffers.fit(contentWord, vocabulary.size());
+        isProse = Buffers.fit(isProse, text.paragraphs());
+        first = Buffers.fit(first, text.paragraphs() + 1);
         stems.clear(vocabulary.size() + 1);
         findStems(text, vocabulary);
         lookUp(0, table);
@@ -73,17 +75,17 @@ public final class ContentWords {
         first[text.paragraphs()] = entries;
     }
 
-    /** The number of different content words. */
+    /** Returns the number of distinct content words. */
     public int size() {
         return stems.size();
     }
 
-    /** The place of a paragraph's first word. */
+    /** Returns the place of a paragraph's first word. */
     public int first(int paragraph) {
         return first[paragraph];
     }
 
-    /** The place after its last word. */
+    /** Returns the place after a paragraph's last word. */
     public int end(int paragraph) {
         return first[paragraph + 1];
     }
@@ -92,7 +94,7 @@ public final class ContentWords {
         return words[place];
     }
 
-    /** Whether the word at a place stands there as a name: with a capital that does not begin a sentence. */
+    /** Tests whether the word at a place is used as a name: capitalized, and not at the start of a sentence. */
     public boolean name(int place) {
         return name[place];
     }
@@ -101,58 +103,55 @@ public final class ContentWords {
         return idf[word];
     }
 
-    /** The idf of a word of the vocabulary; 0 if it is no content word, or if its form decides, as of possessives. */
+    /** Returns the idf of a vocabulary word, or 0 for a non-content word or one whose stem depends on its form. */
     float idfOf(int vocabularyWord) {
         int word = contentWord[vocabularyWord];
         return word < 0 ? 0 : idf[word];
     }
 
-    /** The row of a word in the {@link WordTable}, or -1. */
+    /** Returns the row of a word in the {@link WordTable}, or -1. */
     public int row(int word) {
         return rows[word];
     }
 
-    /** The paragraph before that has the word at a place too, or else {@code -FAR}. */
+    /** Returns the previous paragraph that contains the word at a place, or {@code -FAR}. */
     public int paragraphBefore(int place) {
         return before[place];
     }
 
-    /** The paragraph after that has the word at a place too, or else {@link #FAR}. */
+    /** Returns the next paragraph that contains the word at a place, or {@link #FAR}. */
     public int paragraphAfter(int place) {
         return after[place];
     }
 
-    /** The first paragraph that a word occurs in. */
     public int firstParagraph(int word) {
         return firstParagraph[word];
     }
 
-    /** The last paragraph that a word occurs in. */
     public int lastParagraph(int word) {
         return paragraphOf[latest[word]];
     }
 
-    /** The first prose paragraph that a word occurs in, or else {@link #FAR}. */
+    /** Returns the first prose paragraph that contains a word, or {@link #FAR}. */
     public int firstProse(int word) {
         return firstProse[word];
     }
 
-    /** The last prose paragraph that a word occurs in, or -1. */
+    /** Returns the last prose paragraph that contains a word, or -1. */
     public int lastProse(int word) {
         return lastProse[word];
     }
 
-    /** How many prose paragraphs a word occurs in. */
+    /** Counts the prose paragraphs that contain a word. */
     public int proseParagraphs(int word) {
         return prose[word];
     }
 
-    /** Whether a paragraph is prose: at least a sentence. */
+    /** Tests whether a paragraph has at least {@value #PROSE_WORDS} words and ends like a sentence. */
     public boolean isProse(int paragraph) {
         return isProse[paragraph];
     }
 
-    /** Finds out which content word each word of the vocabulary is. */
     private void findStems(ArticleText text, Vocabulary vocabulary) {
         char[] chars = text.chars();
         Tokens tokens = text.tokens();
@@ -171,7 +170,7 @@ public final class ContentWords {
         }
     }
 
-    /** Looks up the content words from a number on: all at once, for each look-up waits for memory. */
+    /** Looks up the content words numbered {@code from} and above in one batch, so that the cache misses overlap. */
     private void lookUp(int from, @Nullable WordTable table) {
         int size = stems.size();
         reserveContentWords(size);
@@ -196,7 +195,7 @@ public final class ContentWords {
         int first = text.firstToken(p);
         int last = text.endToken(p);
         for (int from = first; from < last; from += BATCH) {
-            // First those that may be content words, without a branch: every other one is, and none foretells the next.
+            // Collect candidates without a branch: about half the tokens qualify, in no predictable order.
             int to = Math.min(last, from + BATCH);
             int count = 0;
             for (int i = from; i < to; i++) {
@@ -218,7 +217,7 @@ public final class ContentWords {
         }
     }
 
-    /** Whether a mark that may end a sentence, or begin a quotation, stands before a token that is not the first. */
+    /** Tests whether a token, which must not be the first, follows a sentence end, colon or opening quote. */
     static boolean beginsSentence(char[] chars, Tokens tokens, int token) {
         boolean begins = false;
         for (int c = tokens.end(token - 1); c < tokens.start(token); c++) {
@@ -294,17 +293,6 @@ public final class ContentWords {
             firstProse = Arrays.copyOf(firstProse, capacity);
             lastProse = Arrays.copyOf(lastProse, capacity);
             latest = Arrays.copyOf(latest, capacity);
-        }
-    }
-
-    private void reserve(int vocabulary, int paragraphs) {
-        if (contentWord.length < vocabulary) {
-            contentWord = new int[Math.max(vocabulary, 2 * contentWord.length)];
-        }
-        if (isProse.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * isProse.length);
-            isProse = new boolean[capacity];
-            first = new int[capacity + 1];
         }
     }
 }

@@ -8,24 +8,24 @@ public final class LineCounts {
     private final int[] articles;
     private final int[] sites;
 
-    /** Takes over the arrays; they must not change afterwards. The keys are those of {@link LineKeys}, each once. */
+    /** Takes ownership of the arrays. The keys are distinct {@link LineKeys}. */
     public LineCounts(long[] keys, int[] articles, int[] sites) {
         this.index = new KeyIndex(keys);
         this.articles = articles;
         this.sites = sites;
     }
 
-    /** The row of a key, or -1; 0 is the key of no line. */
+    /** Returns the row of a key, or -1 if it is absent or 0. */
     public int row(long key) {
         return key == 0 ? -1 : index.row(key);
     }
 
-    /** In how many articles the line in a row was seen. */
+    /** Returns the number of articles in which a row's line appeared. */
     public int articles(int row) {
         return articles[row];
     }
 
-    /** Of how many sites these are. */
+    /** Returns the number of sites in which a row's line appeared. */
     public int sites(int row) {
         return sites[row];
     }

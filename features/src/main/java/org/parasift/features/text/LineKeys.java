@@ -5,8 +5,8 @@ import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
 /**
- * Keys by which equal lines are found. A line key is made of the words, all numbers being the same; in a template key all
- * names are the same too. Both are part of the model format.
+ * Computes keys that identify equal lines. A line key hashes the words and treats all numbers as equal. A template key
+ * also treats all names as equal. Both are part of the model format.
  */
 public final class LineKeys {
     private static final long LINE = FeatureKeys.of("line:");
@@ -19,12 +19,12 @@ public final class LineKeys {
 
     private LineKeys() {}
 
-    /** The key of a paragraph as a line; 0 if it has no words. */
+    /** Returns the line key of a paragraph, or 0 if it has no words. */
     public static long line(ArticleText text, int paragraph) {
         return words(text, text.firstToken(paragraph), text.endToken(paragraph));
     }
 
-    /** The same of the tokens from one to another, exclusive. */
+    /** Returns the line key of a range of tokens, or 0 if it is empty. */
     public static long words(ArticleText text, int first, int end) {
         Tokens tokens = text.tokens();
         long key = LINE;
@@ -34,7 +34,7 @@ public final class LineKeys {
         return key == LINE ? 0 : key;
     }
 
-    /** The key of a paragraph as a template; 0 if it has no words or more than {@value #TEMPLATE_WORDS}. */
+    /** Returns the template key of a paragraph, or 0 if it has no words or more than {@value #TEMPLATE_WORDS}. */
     public static long template(ArticleText text, int paragraph) {
         Tokens tokens = text.tokens();
         int first = text.firstToken(paragraph);

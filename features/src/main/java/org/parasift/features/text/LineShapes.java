@@ -1,6 +1,5 @@
 package org.parasift.features.text;
 
-import java.util.Arrays;
 import org.parasift.features.hash.DistinctKeys;
 import org.parasift.features.hash.FeatureKeys;
 
@@ -9,26 +8,23 @@ import org.parasift.features.hash.FeatureKeys;
  * dates, list entries or menu links. Reusable and not thread-safe.
  */
 public final class LineShapes {
-    private static final int LONGEST = 60;
+    private static final int MAX_LENGTH = 60;
 
     private final DistinctKeys shapes = new DistinctKeys();
-    /** The number of each line's shape, -1 of a long one. */
+    /** The id of each line's shape, or -1 for a long line. */
     private int[] shape = new int[64];
 
-    /** How many lines have each shape. */
+    /** The number of lines with each shape. */
     private int[] lines = new int[64];
 
-    /** Writes for each paragraph how many others have its shape; 0 for a long one. */
+    /** Counts, for each paragraph, the others with the same shape. Long paragraphs get 0. */
     public void count(ArticleText text, float[] into) {
         int size = text.paragraphs();
-        if (shape.length < size) {
-            shape = new int[Math.max(size, 2 * shape.length)];
-            lines = new int[shape.length];
-        }
+        shape = Buffers.fit(shape, size);
+        lines = Buffers.zeroed(lines, size);
         shapes.clear(size);
-        Arrays.fill(lines, 0, size, 0);
         for (int p = 0; p < size; p++) {
-            boolean isShort = text.length(p) <= LONGEST;
+            boolean isShort = text.length(p) <= MAX_LENGTH;
             shape[p] = isShort ? shapes.number(key(text.chars(), text.start(p), text.length(p))) : -1;
             if (isShort) {
                 lines[shape[p]]++;
@@ -39,7 +35,7 @@ public final class LineShapes {
         }
     }
 
-    /** The same for lines that differ in letters and digits alone: {@code 24 May 2022} and {@code 3 March 1999}. */
+    /** Returns the key of a line's shape, which is equal for {@code 24 May 2022} and {@code 3 March 1999}. */
     private static long key(char[] chars, int start, int length) {
         long key = 1;
         int last = 0;
@@ -53,7 +49,7 @@ public final class LineShapes {
         return key;
     }
 
-    /** A word in small letters, one with a capital, a number, or the char itself. */
+    /** Maps a character to its class: lower-case word, capitalized word, number, or the character itself. */
     private static int kind(char c, int last) {
         if (Chars.isUpper(c)) {
             return 'A';

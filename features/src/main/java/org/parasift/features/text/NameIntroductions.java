@@ -1,6 +1,5 @@
 package org.parasift.features.text;
 
-import java.util.Arrays;
 import org.parasift.token.TokenKind;
 
 /**
@@ -9,22 +8,17 @@ import org.parasift.token.TokenKind;
  * alone, so rare names count more. Reusable and not thread-safe.
  */
 public final class NameIntroductions {
-    /** How many numbers {@link #fill} writes. */
+    /** The number of values that {@link #fill} writes. */
     private static final int NUMBERS = 3;
 
     private static final int RAREST = 0;
     private static final int COUNT = 1;
     private static final int RAREST_SPEAKER = 2;
 
-    /** The numbers of each paragraph, one after the other. */
     private float[] numbers = new float[64 * NUMBERS];
 
     public void find(ArticleText text, Vocabulary vocabulary, ContentWords content) {
-        int size = text.paragraphs() * NUMBERS;
-        if (numbers.length < size) {
-            numbers = new float[Math.max(size, 2 * numbers.length)];
-        }
-        Arrays.fill(numbers, 0, size, 0);
+        numbers = Buffers.zeroed(numbers, text.paragraphs() * NUMBERS);
         int paragraph = 0;
         for (int word = 0; word < vocabulary.size(); word++) {
             int token = vocabulary.firstToken(word);
@@ -38,14 +32,14 @@ public final class NameIntroductions {
     }
 
     /**
-     * Writes three numbers about the names that a paragraph uses first, and alone: the idf of the rarest, their number, and
-     * the idf of the rarest that speaks.
+     * Writes three features of the names that first appear in a paragraph as a single word: their highest idf, their
+     * count, and the highest idf of a speaker.
      */
     public void fill(int paragraph, float[] into, int at) {
         System.arraycopy(numbers, paragraph * NUMBERS, into, at, NUMBERS);
     }
 
-    /** Takes in a word with a capital where it stands first. */
+    /** Records the first occurrence of a capitalized word. */
     private void enter(ArticleText text, Vocabulary vocabulary, int paragraph, int token, float idf) {
         boolean begins = token == text.firstToken(paragraph);
         boolean ends = token + 1 == text.endToken(paragraph);
@@ -56,7 +50,7 @@ public final class NameIntroductions {
         boolean opens = begins || ContentWords.beginsSentence(text.chars(), text.tokens(), token);
         boolean speaks = (!ends && isSpeech(vocabulary, token + 1)) || (!opens && isSpeech(vocabulary, token - 1));
         if ((opens && !speaks) || idf == 0) {
-            return; // any word may have a capital where a sentence opens
+            return; // any word is capitalized at the start of a sentence
         }
         int at = paragraph * NUMBERS;
         numbers[at + RAREST] = Math.max(numbers[at + RAREST], idf);
@@ -71,7 +65,7 @@ public final class NameIntroductions {
                 && (vocabulary.lists(vocabulary.at(token)) & WordLists.STOP) == 0;
     }
 
-    /** Whether nothing but a blank stands between a token and the next. */
+    /** Tests whether exactly one space separates a token from the next. */
     private static boolean touch(ArticleText text, int token) {
         int end = text.tokens().end(token);
         return text.tokens().start(token + 1) == end + 1 && text.chars()[end] == ' ';

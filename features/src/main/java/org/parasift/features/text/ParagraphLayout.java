@@ -1,18 +1,18 @@
 package org.parasift.features.text;
 
 /**
- * The layout of an article: how each paragraph begins and ends, how long it is, and whether it looks like a headline.
- * Reusable and not thread-safe.
+ * Describes how each paragraph starts and ends, its length, and whether it looks like a headline. Reusable and not
+ * thread-safe.
  */
 public final class ParagraphLayout {
     public enum Ending {
-        /** Full stop, question or exclamation mark, also before a closing quotation mark or bracket. */
+        /** A period, question mark or exclamation mark, optionally followed by a closing quote or bracket. */
         SENTENCE,
-        /** A closing quotation mark or bracket without such a mark before it. */
+        /** A closing quote or bracket without sentence punctuation before it. */
         QUOTE,
         COLON,
         COMMA,
-        /** Three points or the char for them. */
+        /** Three periods or the ellipsis character. */
         ELLIPSIS,
         DASH,
         LETTER,
@@ -25,7 +25,7 @@ public final class ParagraphLayout {
         LOWER,
         DIGIT,
         QUOTE,
-        /** A bullet, dash, star, arrow … */
+        /** A bullet, dash, asterisk, arrow or similar symbol. */
         BULLET,
         OTHER
     }
@@ -44,9 +44,11 @@ public final class ParagraphLayout {
 
     public void read(ArticleText text) {
         int paragraphs = text.paragraphs();
-        if (words.length < paragraphs) {
-            grow(Math.max(paragraphs, 2 * words.length));
-        }
+        beginning = Buffers.fit(beginning, paragraphs);
+        ending = Buffers.fit(ending, paragraphs);
+        words = Buffers.fit(words, paragraphs);
+        proseBefore = Buffers.fit(proseBefore, paragraphs + 1);
+        headline = Buffers.fit(headline, paragraphs);
         proseBefore[0] = 0;
         for (int p = 0; p < paragraphs; p++) {
             int start = text.start(p);
@@ -63,12 +65,11 @@ public final class ParagraphLayout {
         return BEGINNINGS[beginning[paragraph]];
     }
 
-    /** What it ends with, closing quotation marks and brackets left aside. */
     public Ending ending(int paragraph) {
         return ENDINGS[ending[paragraph]];
     }
 
-    /** Whether it ends as a sentence does: with a full stop, question or exclamation mark, or three points. */
+    /** Tests whether a paragraph ends with a period, question mark, exclamation mark or ellipsis. */
     public boolean endsSentence(int paragraph) {
         return ending(paragraph) == Ending.SENTENCE || ending(paragraph) == Ending.ELLIPSIS;
     }
@@ -77,12 +78,12 @@ public final class ParagraphLayout {
         return words[paragraph];
     }
 
-    /** How many of the paragraphs before {@code paragraph} are prose: a sentence of some length. */
+    /** Counts the earlier paragraphs that have at least {@value #PROSE_WORDS} words and end like a sentence. */
     public int proseBefore(int paragraph) {
         return proseBefore[paragraph];
     }
 
-    /** Whether it looks like a headline: short and without the end of a sentence. */
+    /** Tests whether a paragraph is short and does not end like a sentence. */
     public boolean headline(int paragraph) {
         return headline[paragraph];
     }
@@ -142,13 +143,5 @@ public final class ParagraphLayout {
 
     private static boolean isQuote(char c) {
         return c == '"' || c == '\'' || c == '´' || c == '`' || c == '«' || c == '»' || (c >= '‘' && c <= '‟');
-    }
-
-    private void grow(int capacity) {
-        beginning = new byte[capacity];
-        ending = new byte[capacity];
-        words = new int[capacity];
-        proseBefore = new int[capacity + 1];
-        headline = new boolean[capacity];
     }
 }

@@ -5,17 +5,16 @@ import org.parasift.token.TokenKind;
 import org.parasift.token.Tokens;
 
 /**
- * Counts the chars, words and marks that make up the look of a paragraph: one pass over its chars, one over its words.
- * Reusable and not thread-safe; the fields are those of the paragraph read last.
+ * Counts the characters, words and punctuation that make up a paragraph's shape, in one pass over its characters and
+ * one over its words. The fields describe the last paragraph read. Reusable and not thread-safe.
  */
 public final class ShapeCounter {
-    /** A colon that ends a label such as {@code PHOTO CREDIT:} stands within so many chars. */
+    /** The maximum length of a label such as {@code PHOTO CREDIT:}, including its colon. */
     private static final int LABEL = 60;
 
-    /** How many chars are looked at at a time. */
     private static final int BATCH = 1024;
 
-    /** What each ASCII char counts for, and last all others. Small letters and the blank, nine chars in ten, count for nothing. */
+    /** The action for each ASCII character, then for all others. About 90% of text, a-z and spaces, needs none. */
     private static final byte[] ACTION = new byte[0x81];
 
     private static final byte NOTHING = 0;
@@ -53,46 +52,46 @@ public final class ShapeCounter {
         ACTION[0x80] = BEYOND_ASCII;
     }
 
-    /** Where the chars stand that count for something. */
+    /** The positions of the characters that need an action. */
     private final int[] places = new int[BATCH];
 
     public int sentences;
     public int capitals;
     public int digits;
-    /** Chars that are neither letter, digit nor white space. */
+    /** Characters other than letters, digits and whitespace. */
     public int marks;
-    /** Chars between brackets. */
+    /** Characters in brackets. */
     public int inBrackets;
-    /** Chars of words, without what stands between them. */
+    /** Characters in words. */
     public int wordChars;
-    /** Words with a capital that does not begin the paragraph. */
+    /** Capitalized words, excluding the paragraph's first word. */
     public int titleWords;
-    /** Words all in capitals. */
+    /** Upper-case words. */
     public int capitalWords;
 
     public int numberWords;
     public int stopWords;
     /** Words that address the reader. */
     public int youWords;
-    /** Words of a label, that is before a colon near the beginning. */
+    /** Words in a label, the text before an early colon. */
     public int labelWords;
-    /** Whether the label is in capitals: {@code PHOTO CREDIT:}. */
+    /** True if the label is in upper case: {@code PHOTO CREDIT:}. */
     public boolean labelCapitals;
-    /** A web or mail address, or a handle. */
+    /** A URL, email address or handle. */
     public boolean address;
     /** A time of day, such as 7:30. */
     public boolean time;
     /** A number from 1900 to 2099. */
     public boolean year;
-    /** A word of picture credits with a capital. */
+    /** A capitalized word that is typical of picture credits. */
     public boolean credit;
-    /** A quotation that begins or ends in another paragraph. */
+    /** A quotation that starts or ends in another paragraph. */
     public boolean openQuote;
-    /** Ends in a sentence mark and a closing quotation mark. */
+    /** Sentence punctuation and a closing quote at the end. */
     public boolean endsInQuote;
-    /** Places where words have run together: {@code readMore}. */
+    /** Missing spaces between words: {@code readMore}. */
     public int gluedWords;
-    /** Chars of other headlines that the site has put into a sentence, see {@link #insertedHeadlines}. */
+    /** Characters of headlines that the site inserted into a sentence; see {@link #insertedHeadlines}. */
     public int insertedChars;
 
     public void read(ArticleText text, Vocabulary vocabulary, int paragraph) {
@@ -152,7 +151,7 @@ public final class ShapeCounter {
                     }
                     case AT_SIGN -> address |= i + 1 < end && Chars.isLetterOrDigit(text[i + 1]);
                     case BEYOND_ASCII -> {
-                        if (c >= '\u2010' && c <= '\u2027') { // dashes, quotation marks, points: most of it
+                        if (c >= '\u2010' && c <= '\u2027') { // the common case: dashes, quotes and ellipses
                             marks++;
                             curlyOpen += c == '“' ? 1 : c == '”' ? -1 : 0;
                         } else if (Chars.isLetterOrDigit(c)) {
@@ -172,10 +171,7 @@ public final class ShapeCounter {
         readLabel(text, start, colon);
     }
 
-    /**
-     * Finds the chars that count for something, at most {@value #BATCH}. Without a branch, which would be mispredicted at
-     * each of them.
-     */
+    /** Finds the characters that need an action, at most {@value #BATCH}, without an unpredictable branch. */
     private int places(char[] text, int from, int to) {
         int count = 0;
         for (int i = from; i < to; i++) {
@@ -185,7 +181,7 @@ public final class ShapeCounter {
         return count;
     }
 
-    /** Whether after a sentence mark a blank or the end comes before any letter, digit or other such mark. */
+    /** Tests whether a space or the end follows a mark before any letter, digit or other sentence punctuation. */
     private static boolean endsSentence(char[] text, int mark, int end) {
         for (int i = mark + 1; i < end; i++) {
             char c = text[i];
@@ -200,7 +196,7 @@ public final class ShapeCounter {
     }
 
     /**
-     * Counts the chars of headlines that stand between a name and the word MORE, as some sites insert them: <i>Sen. Tim Kaine
+     * Counts the characters of headlines that some sites insert between a name and the word MORE: <i>Sen. Tim Kaine
      * Timothy KaineHouse expects a vote … MORE (D-Va.) spoke.</i>
      */
     private static int insertedHeadlines(char[] text, int start, int end) {
@@ -218,7 +214,7 @@ public final class ShapeCounter {
         return chars;
     }
 
-    /** The word in capitals. */
+    /** Tests for the word MORE in upper case. */
     private static boolean isMore(char[] text, int at, int end) {
         return follows(text, at, end, "more")
                 && Chars.isUpper(text[at])

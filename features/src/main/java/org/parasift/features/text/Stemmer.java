@@ -5,25 +5,25 @@ import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Finds content words and their stems. A content word has more than two letters and is no stop word; its stem is the word
- * without {@code 's} and without a plural {@code s}. Words with the same stem have the same key.
+ * Finds content words and their stems. A content word has more than two letters and is not a stop word. Stemming
+ * removes {@code 's} and a plural {@code s}. Words with the same stem have the same key.
  */
 public final class Stemmer {
     private Stemmer() {}
 
-    /** The key of token {@code i} as a content word, or 0 if it is none. */
+    /** Returns the key of token {@code i}, or 0 if it is not a content word. */
     public static long key(char[] text, Tokens tokens, int i) {
         return (WordLists.of(tokens.hash(i)) & WordLists.STOP) != 0 ? 0 : keyUnlessStopWord(text, tokens, i);
     }
 
-    /** The same of a token that is known to be no stop word. */
+    /** Works like {@link #key} for a token that is known not to be a stop word. */
     static long keyUnlessStopWord(char[] text, Tokens tokens, int i) {
         return tokens.kind(i) == TokenKind.WORD ? keyOfWord(text, tokens, i) : 0;
     }
 
     /**
-     * Whether two tokens with the same hash as this one may have different keys. The hash is made from the folded text,
-     * which does not tell kinds of apostrophes apart; and the JDK may not know which letter is the capital of which.
+     * Tests whether tokens with this token's hash may have different keys. Folding merges the kinds of apostrophe, and
+     * the JDK may lack some of the tokenizer's case mappings.
      */
     static boolean dependsOnForm(char[] text, Tokens tokens, int i) {
         int end = tokens.end(i);
@@ -35,7 +35,7 @@ public final class Stemmer {
         return c < 0x80 && Chars.isLetter(c);
     }
 
-    /** The key of a token that is known to be a word and no stop word. */
+    /** Returns the key of a token that is known to be a word and not a stop word. */
     public static long keyOfWord(char[] text, Tokens tokens, int i) {
         int start = tokens.start(i);
         int end = tokens.end(i);

@@ -5,33 +5,29 @@ import org.parasift.features.hash.DistinctKeys;
 import org.parasift.token.Tokens;
 
 /**
- * The different words of an article, numbered from 0 in the order of their first occurrence. They are fewer than half as
- * many as tokens, so what depends on the word alone is found once for each of them. Reusable and not thread-safe.
+ * Numbers the distinct words of an article from 0, in order of first occurrence. There are fewer than half as many
+ * words as tokens, so properties of a word are computed once. Reusable and not thread-safe.
  */
 public final class Vocabulary {
     private final DistinctKeys distinct = new DistinctKeys();
-    /** The word that each token is. */
+    /** The word of each token. */
     private int[] words = new int[512];
 
-    /** The token where each word stands first. */
     private int[] firstTokens = new int[512];
 
     private int[] counts = new int[512];
     private short[] lists = new short[512];
 
-    /** Numbers the words of an article. */
     public void read(Tokens tokens) {
         int size = tokens.size();
-        if (words.length < size) {
-            words = new int[Math.max(size, 2 * words.length)];
-        }
+        words = Buffers.fit(words, size);
         distinct.clear(size + 1);
         for (int i = 0; i < size; i++) {
             int known = distinct.size();
             if (known == counts.length) {
                 grow();
             }
-            // For a word that is not new this is overwritten by the next that is: no branch to be mispredicted.
+            // Write unconditionally to avoid an unpredictable branch; the next new word overwrites a repeat.
             firstTokens[known] = i;
             counts[known] = 0;
             int word = distinct.number(tokens.hash(i));
@@ -45,32 +41,30 @@ public final class Vocabulary {
         }
     }
 
-    /** The number of different words. */
     public int size() {
         return distinct.size();
     }
 
-    /** The hash of a word, which all its tokens have. */
+    /** Returns the token hash of a word. */
     public long hash(int word) {
         return distinct.keys()[word];
     }
 
-    /** The word that a token is. */
+    /** Returns the word of a token. */
     public int at(int token) {
         return words[token];
     }
 
-    /** How often a word occurs. */
+    /** Returns the number of occurrences of a word. */
     public int count(int word) {
         return counts[word];
     }
 
-    /** The token where a word stands first. */
     public int firstToken(int word) {
         return firstTokens[word];
     }
 
-    /** The bits of the {@link WordLists} that a word is on. */
+    /** Returns the bits of the {@link WordLists} that contain a word. */
     public int lists(int word) {
         return lists[word];
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import org.parasift.features.hash.DistinctKeys;
 import org.parasift.token.Tokenizer;
 
-/** Fixed lists of English words, and which of them a word is on: one look-up for all lists, a bit for each. */
+/** Fixed lists of English words. One lookup returns a bit for each list that contains a word. */
 public final class WordLists {
-    /** The bit of stop words, which say nothing about the subject. */
+    /** The bit of stop words, which carry no information about the topic. */
     public static final int STOP = 1;
 
     /** The bit of words that address the reader. */
@@ -18,10 +18,10 @@ public final class WordLists {
     /** The bit of verbs of speech. */
     public static final int SPEECH = 8;
 
-    /** How far the bits of the {@link #CUE_GROUPS} are shifted; the first group has the lowest. */
+    /** The bit position of the first of the {@link #CUE_GROUPS}. */
     public static final int CUES = 4;
 
-    /** The groups of cues: words that sites use when they speak of themselves instead of telling a story. */
+    /** The groups of cue words, which are typical of boilerplate. */
     public static final List<String> CUE_GROUPS = List.of("promo", "watch", "more", "credit", "author", "notice");
 
     private static final String[] LISTS = {
@@ -84,7 +84,7 @@ public final class WordLists {
 
     private WordLists() {}
 
-    /** The bits of the lists that a word is on, by its hash. */
+    /** Returns the bits of the lists that contain the word with this hash. */
     public static int of(long hash) {
         int number = WORDS.find(hash);
         return number < 0 ? 0 : BITS[number];

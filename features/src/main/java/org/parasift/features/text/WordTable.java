@@ -6,10 +6,10 @@ import org.parasift.features.hash.KeyIndex;
 
 /** Stores the learned idf and vector of each word, by {@link Stemmer stem}. Immutable and thread-safe. */
 public final class WordTable {
-    /** How many vectors are kept as floats: those of two in three words that an article has, in 0.5 MB. */
+    /** The number of vectors cached as floats. They cover two thirds of an article's words in 0.5 MB. */
     private static final int READY = 2048;
 
-    /** The float that each byte is: to look it up takes half the time of converting it. */
+    /** Converts bytes to floats. A lookup takes half the time of a cast. */
     private static final float[] FLOATS = new float[1 << Byte.SIZE];
 
     static {
@@ -24,18 +24,17 @@ public final class WordTable {
     private final float[] scales;
     private final byte[] vectors;
     private final KeyIndex index;
-    /** The vectors of the most frequent words as floats, null for the others. */
+    /** The vectors of the most frequent words as floats, and null for other words. */
     private final float[] @Nullable [] ready;
 
     /**
-     * Takes over the arrays; they must not change afterwards.
+     * Creates a table that takes ownership of the arrays.
      *
-     * @param dimensions the length of the vectors; 0 if there are none
-     * @param unknownIdf the idf of all other words
-     * @param keys of the words, each once
-     * @param idf of each word
-     * @param scales what the bytes of each word's vector are multiplied with
-     * @param vectors of the words, one after the other
+     * @param dimensions the dimension of the vectors, or 0 if there are none
+     * @param unknownIdf the idf of unknown words
+     * @param keys distinct word keys
+     * @param scales the factor that converts each word's bytes to floats
+     * @param vectors the quantized vectors, one after another
      */
     public WordTable(int dimensions, float unknownIdf, long[] keys, float[] idf, float[] scales, byte[] vectors) {
         this.dimensions = dimensions;
@@ -58,17 +57,17 @@ public final class WordTable {
         }
     }
 
-    /** The length of the vectors; 0 if there are none. */
+    /** Returns the dimension of the vectors, or 0 if there are none. */
     public int dimensions() {
         return dimensions;
     }
 
-    /** The idf of the word in a row, or of unknown words for row -1. */
+    /** Returns the idf of a row, or that of unknown words for row -1. */
     public float idf(int row) {
         return row < 0 ? unknownIdf : idf[row];
     }
 
-    /** Writes the row of each of the words from one place to another, or -1. */
+    /** Writes the row of each word in a range, or -1 for an unknown word. */
     void find(long[] words, int from, int to, long[] scratch, int[] into) {
         index.find(words, from, to, scratch);
         for (int i = from; i < to; i++) {
@@ -76,12 +75,12 @@ public final class WordTable {
         }
     }
 
-    /** One number of a word's vector. */
+    /** Returns one component of a word's vector. */
     public float number(int row, int dimension) {
         return scales[row] * FLOATS[vectors[row * dimensions + dimension] & 0xFF];
     }
 
-    /** The vector of a frequent word, to be read only, or null: then {@link #vector} makes it. */
+    /** Returns the cached vector of a frequent word, which must not be modified, or null for other words. */
     public float @Nullable [] ready(int row) {
         return ready[row];
     }

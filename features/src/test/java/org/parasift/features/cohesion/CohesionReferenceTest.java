@@ -31,8 +31,9 @@ import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 
 /**
- * The columns of {@code meaning} and {@code passages}, and those of {@code cohesion} on rare words, are found from dot products and from words that are met once. Here they
- * are found as they are defined: what is left of an article is added up, never taken away, all of it in double precision.
+ * Compares the {@code meaning} and {@code passages} columns, and the rare-word {@code cohesion} columns, with their
+ * definitions. The product derives them from cached dot products and per-word totals. The reference sums the rest of
+ * the article directly, without subtraction and in double precision.
  */
 class CohesionReferenceTest {
     private static final FeatureRecipe RECIPE =
@@ -75,17 +76,17 @@ class CohesionReferenceTest {
         knowledge = Knowledge.NONE.with(lexicon);
     }
 
-    /** Of articles with fewer and with more paragraphs than are all multiplied with each other. */
+    /** Covers articles on both sides of the size limit for multiplying all pairs. */
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 7, 9, 12, 66})
-    void columnsAreWhatTheirDefinitionsGive(int size) {
+    void columnsMatchTheirDefinitions(int size) {
         checkColumns(size);
     }
 
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {20, 33, 63, 64, 65, 90})
-    void columnsOfLongerArticlesAreToo(int size) {
+    void columnsOfLongArticlesMatchTheirDefinitions(int size) {
         checkColumns(size);
     }
 
@@ -132,7 +133,7 @@ class CohesionReferenceTest {
         }
     }
 
-    /** A name is written with a capital where no sentence begins. */
+    /** A name is a capitalized word that does not start a sentence. */
     @Test
     void rarestNameIsOfNamesOnly() {
         FeatureExtractor extractor = RECIPE.compile(knowledge);
@@ -183,7 +184,7 @@ class CohesionReferenceTest {
         assertThat(row[columns.indexOf(column)]).as(column).isCloseTo(expected, offset);
     }
 
-    /** Two of three are prose; some have no words of the lexicon. */
+    /** Two thirds of the paragraphs are prose, and some have no words from the lexicon. */
     private Article article(int size, Random random) {
         List<String> known = List.copyOf(words.values());
         List<String> texts = new ArrayList<>();
@@ -201,7 +202,7 @@ class CohesionReferenceTest {
         return Article.of("random", texts);
     }
 
-    /** A passage's value; NaN for none. */
+    /** Computes a passage's value, or NaN if it has none. */
     private interface Value {
         float of(int first, int last);
     }
@@ -235,7 +236,7 @@ class CohesionReferenceTest {
         return all > 0 ? (float) (weight(first, last, false, 2) / all) : 0;
     }
 
-    /** Of words that stand in so many paragraphs of a passage, or more, those that prose elsewhere has or has not. */
+    /** Weighs the words found in at least {@code least} of a passage's paragraphs, by whether other prose has them. */
     private double weight(int first, int last, boolean elsewhere, int least) {
         Set<String> some = new HashSet<>();
         range(first, last).forEach(p -> some.addAll(paragraphs.get(p)));

@@ -21,7 +21,7 @@ class PassageCohesionTest {
     private static final FeatureRecipe RECIPE = FeatureRecipe.parse(
             "recipe 1\ntokens accent-apostrophe\nrepetition\npassages\nweighting tf=count idf=no norm=l2");
 
-    /** Words of war point one way, words of cakes another. */
+    /** Gives words about war one direction and words about cakes another. */
     private static FeatureExtractor extractor() {
         TreeMap<Long, float[]> vectors = new TreeMap<>();
         for (String word : List.of("troop", "army", "border", "general", "missile", "shelled", "village")) {
@@ -64,7 +64,7 @@ class PassageCohesionTest {
     }
 
     @Test
-    void aForeignPassageIsFoundWhole() {
+    void findsAWholeUnrelatedPassage() {
         List<String> paragraphs = new ArrayList<>(WAR);
         paragraphs.addAll(3, CAKE);
         float[][] rows = rows(paragraphs);
@@ -81,9 +81,9 @@ class PassageCohesionTest {
         assertThat(rows[0][column("passage:own-words")]).isZero();
     }
 
-    /** Of articles of every length each paragraph has numbers, and a page that held other articles gives the same. */
+    /** Covers articles of many lengths, and checks that a reused page gives the same values as a fresh one. */
     @Test
-    void numbersAreFiniteWhateverWasThereBefore() {
+    void valuesAreFiniteAndIndependentOfEarlierArticles() {
         FeatureExtractor extractor = extractor();
         Page used = new Page();
         float[] again = new float[extractor.columns().size()];
@@ -105,9 +105,9 @@ class PassageCohesionTest {
         }
     }
 
-    /** Where a passage has all prose in it, what is left of the sums is rounding, and says nothing. */
+    /** If a passage contains all the prose, the remainder is only rounding error and must be ignored. */
     @Test
-    void nothingIsComparedWithNothing() {
+    void aPassageWithAllTheProseIsNotCompared() {
         float[][] rows = rows(List.of("A title of it", WAR.get(0), CAKE.get(0), "By A. Author"));
         for (float[] row : rows) {
             assertThat(row[column("passage:meaning-length")]).isEqualTo(1);
@@ -138,7 +138,7 @@ class PassageCohesionTest {
     }
 
     @Test
-    void anEarlierLineThatStandsInALongerOneIsTold() {
+    void detectsAnEarlierLineInsideALongerOne() {
         List<String> paragraphs = new ArrayList<>(WAR);
         paragraphs.add(0, "Army shells village near the border");
         paragraphs.add(4, "ARMY SHELLS VILLAGE NEAR THE BORDER | example.com");
@@ -150,7 +150,7 @@ class PassageCohesionTest {
     }
 
     @Test
-    void aLexiconWithVectorsIsWanted() {
+    void requiresALexiconWithVectors() {
         assertThatThrownBy(RECIPE::compile)
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("lexicon with vectors");

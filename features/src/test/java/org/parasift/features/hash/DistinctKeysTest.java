@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class DistinctKeysTest {
     @Test
     @Tag("slow")
-    void numbersAsManyKeysAsWasAskedForWhateverThatIs() {
+    void numbersTheRequestedNumberOfKeys() {
         for (int most = 0; most < 2100; most++) {
             DistinctKeys fresh = new DistinctKeys();
             fresh.clear(most);
@@ -20,7 +20,7 @@ class DistinctKeysTest {
     }
 
     @Test
-    void forgetsAndNumbersAgain() {
+    void clearRestartsTheNumbering() {
         DistinctKeys reused = new DistinctKeys();
         for (int most : new int[] {3, 512, 513, 1, 1024, 511, 5000, 4096, 2}) {
             reused.clear(most);
@@ -45,7 +45,7 @@ class DistinctKeysTest {
     }
 
     @Test
-    void spaceGrowsWithTheKeysThereAre() {
+    void growsBeyondTheEstimate() {
         for (int likely : new int[] {0, 1, 100, 511, 512, 600, 1_000_000_000}) {
             DistinctKeys fresh = new DistinctKeys();
             for (int round = 0; round < 2; round++) {

@@ -26,7 +26,7 @@ class LineShapesTest {
     }
 
     @Test
-    void namesOfAListDoAndAreNoDates() {
+    void namesInAListHaveOneShapeThatDiffersFromDates() {
         assertThat(counts("Hanna Pratasenia", "Ihar Sviantsitski", "list 1 of 3", "list 2 of 3", "May 6"))
                 .containsExactly(1, 1, 1, 1, 0);
     }

@@ -52,7 +52,7 @@ class ShapeCounterTest {
         "some small words "
     };
 
-    /** Some sites insert other headlines behind a name. */
+    /** Some sites insert other headlines after a name. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -70,10 +70,10 @@ class ShapeCounterTest {
                 .isEqualTo(chars);
     }
 
-    /** The same, said char by char. */
+    /** Compares the counts with a character-by-character reference. */
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 5, 40, 300, 1023, 1024, 1025, 2048, 5000})
-    void countsWhatIsThere(int length) {
+    void countsMatchTheReference(int length) {
         Random random = new Random(length);
         ArticleText reused = new ArticleText();
         ShapeCounter counts = new ShapeCounter();

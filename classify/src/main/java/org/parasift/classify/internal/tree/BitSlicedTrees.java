@@ -7,24 +7,23 @@ import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Trees in the form that is scored, for up to {@value #ROWS} rows at once, each of them a bit (bit slicing). A condition
- * is tested for all rows in one long, once for all splits that have it. From the answers of a tree follow, by a few operations
- * on longs, five more: the steps of every row from the root to its leaf. Only then rows are taken one by one, to add the
- * value of the leaf. Fewer than {@value #FEWEST} rows are led through the trees one by one. {@code ./parasift bench trees}
- * compares both with {@link TreeNodes#score}.
+ * Scores up to {@value #ROWS} rows at once by bit slicing, with one bit of a long per row. Each distinct condition is
+ * tested once for all rows. A few bitwise operations per tree then give five longs that encode every row's path to its
+ * leaf, and only the leaf values are added row by row. Batches of fewer than {@value #MIN_BATCH} rows are scored
+ * individually. {@code ./parasift bench trees} compares both methods with {@link TreeNodes#score}.
  */
 public final class BitSlicedTrees {
     public static final int ROWS = 64;
 
-    /** Fewer rows are faster one by one. */
-    private static final int FEWEST = 5;
+    /** Smaller batches are faster row by row. */
+    private static final int MIN_BATCH = 5;
 
     private static final int LEAF = LEAVES - 1;
 
-    /** So many trees go from answers to sums together: their steps and leaves stay near the processor. */
-    private static final int TOGETHER = 32;
+    /** The number of trees processed together, so that their paths and leaves stay in the CPU cache. */
+    private static final int TREE_BATCH = 32;
 
-    /** Of eight bits each in a byte of its own. */
+    /** Spreads the eight bits of an index over the eight bytes of a long. */
     private static final long[] SPREAD = new long[256];
 
     static {
@@ -37,25 +36,25 @@ public final class BitSlicedTrees {
 
     private final SplitConditions conditions;
     private final CompleteTrees trees;
-    /** Of each output the conditions of its trees, each once. */
-    private final int[][] asks;
+    /** The distinct conditions that each output's trees use. */
+    private final int[][] outputConditions;
 
     private BitSlicedTrees(SplitConditions conditions, CompleteTrees trees) {
         this.conditions = conditions;
         this.trees = trees;
-        this.asks = new int[trees.ends.length][];
+        this.outputConditions = new int[trees.ends.length][];
         int from = 0;
-        for (int output = 0; output < asks.length; output++) {
+        for (int output = 0; output < outputConditions.length; output++) {
             BitSet distinct = new BitSet(conditions.size());
             for (int at = LEAVES * from; at < LEAVES * trees.ends[output]; at++) {
                 distinct.set(trees.conditions[at]);
             }
-            asks[output] = distinct.stream().toArray();
+            outputConditions[output] = distinct.stream().toArray();
             from = trees.ends[output];
         }
     }
 
-    /** These trees in this form, or null if they are too deep or ask too much. */
+    /** Converts trees to this form, or returns null if they are too deep or have too many conditions. */
     public static @Nullable BitSlicedTrees of(TreeNodes source) {
         for (int tree = 0; tree < source.trees(); tree++) {
             if (source.depth(tree) > DEPTH) {
@@ -68,11 +67,11 @@ public final class BitSlicedTrees {
                 : new BitSlicedTrees(conditions, new CompleteTrees(source, conditions));
     }
 
-    /** What scoring writes into; owned by one thread. */
+    /** Reusable buffers for scoring. Not thread-safe. */
     public static final class Scratch {
         private final long[] keys;
         private long[] answers = new long[0];
-        private final long[] steps = new long[DEPTH * TOGETHER];
+        private final long[] steps = new long[DEPTH * TREE_BATCH];
 
         public Scratch(int columns) {
             keys = new long[columns];
@@ -82,22 +81,22 @@ public final class BitSlicedTrees {
     /**
      * Adds the values of the trees to the scores.
      *
-     * @param rows of which the first {@code count} are scored, at most {@value #ROWS}
-     * @param into row by row a number for each output; room for {@value #ROWS} rows
-     * @return false if a number is missing; {@code into} is void then
+     * @param count the number of rows to score, at most {@value #ROWS}
+     * @param into one score per output, row by row, with space for {@value #ROWS} rows
+     * @return false if a value is missing, which leaves {@code into} undefined
      */
     public boolean add(float[][] rows, int count, Scratch scratch, double[] into) {
-        if (count >= FEWEST) {
+        if (count >= MIN_BATCH) {
             return addMany(rows, count, scratch, into);
         }
         boolean complete = true;
         for (int row = 0; row < count && complete; row++) {
-            complete = trees.add(rows[row], scratch.keys, into, row * asks.length);
+            complete = trees.add(rows[row], scratch.keys, into, row * outputConditions.length);
         }
         return complete;
     }
 
-    /** As {@link CompleteTrees#add}, for one row. */
+    /** Scores one row, as {@link CompleteTrees#add} does. */
     public boolean add(float[] row, long[] rowKeys, double[] into, int at) {
         return trees.add(row, rowKeys, into, at);
     }
@@ -113,7 +112,7 @@ public final class BitSlicedTrees {
         int[] ends = trees.ends;
         int tree = 0;
         for (int output = 0; output < ends.length; output++) {
-            if (same(asks[output], count, scratch.answers)) {
+            if (same(outputConditions[output], count, scratch.answers)) {
                 double sum = trees.sum(tree, ends[output], scratch.keys);
                 for (int row = 0; row < count; row++) {
                     into[row * ends.length + output] += sum;
@@ -121,7 +120,7 @@ public final class BitSlicedTrees {
                 tree = ends[output];
             }
             while (tree < ends[output]) {
-                int together = Math.min(TOGETHER, ends[output] - tree);
+                int together = Math.min(TREE_BATCH, ends[output] - tree);
                 follow(tree, together, scratch.answers, scratch.steps);
                 for (int row = 0; row < count; row += Byte.SIZE) {
                     sum(tree, together, scratch.steps, row, into, row * ends.length + output);
@@ -132,7 +131,7 @@ public final class BitSlicedTrees {
         return true;
     }
 
-    /** Whether some conditions are answered alike for all rows: so they are if trees see nothing but the article. */
+    /** Tests whether all rows agree on the conditions, as they do for trees that use only article features. */
     private static boolean same(int[] some, int count, long[] answers) {
         long all = -1L >>> (ROWS - count);
         for (int condition : some) {
@@ -144,7 +143,7 @@ public final class BitSlicedTrees {
         return true;
     }
 
-    /** Of each row the step at each level: 1 if below. */
+    /** Computes every row's branch at each level of the trees. A set bit means below the threshold. */
     private void follow(int first, int count, long[] answers, long[] steps) {
         char[] q = trees.conditions;
         int step = 0;
@@ -167,19 +166,19 @@ public final class BitSlicedTrees {
         }
     }
 
-    /** The answers at four nodes, for each row the one to which two steps lead. */
+    /** Selects, for each row, the result at the one of four nodes that its two branches lead to. */
     private static long four(long[] answers, char[] q, int at, long step, long next) {
         long other = either(next, answers[q[at + 1]], answers[q[at]]);
         long below = either(next, answers[q[at + 3]], answers[q[at + 2]]);
         return either(step, below, other);
     }
 
-    /** Bit for bit one or the other. */
+    /** Selects the bits of {@code one} where the mask is set, and those of {@code other} elsewhere. */
     private static long either(long where, long one, long other) {
         return other ^ (where & (one ^ other));
     }
 
-    /** Adds the leaves of eight rows; they are exact in any order, see {@link TreeNodes}. */
+    /** Adds the leaf values of eight rows. The sums are exact in any order; see {@link TreeNodes}. */
     private void sum(int first, int count, long[] steps, int row, double[] into, int at) {
         double[] values = trees.leaves;
         double a = 0;
@@ -209,7 +208,7 @@ public final class BitSlicedTrees {
             g += values[leaf + (high >>> 16 & LEAF)];
             h += values[leaf + (high >>> 24)];
         }
-        int outputs = asks.length;
+        int outputs = outputConditions.length;
         into[at] += a;
         into[at + outputs] += b;
         into[at + 2 * outputs] += c;

@@ -5,30 +5,30 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Trees made complete: all of {@value #DEPTH} levels, one behind the other, so that scoring needs no branch. Shallow trees of
- * one output are joined, so that two of two levels are one of four. A single row is led through them here, many by {@link
- * BitSlicedTrees}. Immutable.
+ * Stores trees as complete binary trees of {@value #DEPTH} levels, so that scoring needs no branches. Shallow trees of
+ * the same output are merged: two of depth 2 become one of depth 4. This class scores single rows, and {@link
+ * BitSlicedTrees} scores batches. Immutable.
  */
 final class CompleteTrees {
     static final int DEPTH = 5;
     static final int LEAVES = 1 << DEPTH;
 
-    /** So many trees one row goes through side by side, since a single walk waits at every step for the one before. */
-    private static final int SIDE_BY_SIDE = 4;
+    /** The number of trees traversed together, because each step of one traversal waits for the previous step. */
+    private static final int INTERLEAVED = 4;
 
     private static final int COLUMN_BITS = 16;
     private static final int COLUMN = (1 << COLUMN_BITS) - 1;
 
-    /** The {@link #key} that no number is below. */
+    /** A {@link #key} that no value is below. */
     private static final long BELOW_ALL = (long) Integer.MIN_VALUE << COLUMN_BITS;
 
-    /** Of node i of tree t the condition at {@code LEAVES * t + i}; the root is 1, from i one goes to 2i, or 2i + 1 if below. */
+    /** Indexed by {@code LEAVES * tree + i}. The root is 1, and node i leads to 2i + 1 if below, else to 2i. */
     final char[] conditions;
-    /** At the same places the threshold and column of the condition, see {@link #key}: what single rows are compared with. */
+    /** The threshold and column of each condition as a {@link #key}, for scoring single rows. */
     private final long[] keys;
-    /** The leaf at place i of tree t is at {@code LEAVES * t + i - LEAVES}. */
+    /** The leaf at node i of tree t is at {@code LEAVES * t + i - LEAVES}. */
     final double[] leaves;
-    /** The trees of each output stand together, filled up to a multiple of four; here ends each output's last. */
+    /** The end of each output's trees, which are contiguous and padded to a multiple of four. */
     final int[] ends;
 
     CompleteTrees(TreeNodes source, SplitConditions asked) {
@@ -37,7 +37,7 @@ final class CompleteTrees {
         int trees = 0;
         for (int output = 0; output < ends.length; output++) {
             joined.add(joined(source, output));
-            trees += (joined.get(output).size() + SIDE_BY_SIDE - 1) / SIDE_BY_SIDE * SIDE_BY_SIDE;
+            trees += (joined.get(output).size() + INTERLEAVED - 1) / INTERLEAVED * INTERLEAVED;
             ends[output] = trees;
         }
         this.conditions = new char[LEAVES * trees];
@@ -55,13 +55,13 @@ final class CompleteTrees {
         }
     }
 
-    /** The trees of an output, those together that fit into one. */
+    /** Groups consecutive trees of an output that fit into one complete tree. */
     private static List<int[]> joined(TreeNodes source, int output) {
         List<int[]> joined = new ArrayList<>();
         int left = 0;
         for (int tree = 0; tree < source.trees(); tree++) {
             if (source.output(tree) == output) {
-                int depth = Math.max(1, source.depth(tree)); // any number of mere leaves would fit
+                int depth = Math.max(1, source.depth(tree)); // limits the number of single-leaf trees in a group
                 int last = joined.size() - 1;
                 if (last >= 0 && depth <= left) {
                     int[] parts = Arrays.copyOf(joined.get(last), joined.get(last).length + 1);
@@ -98,9 +98,9 @@ final class CompleteTrees {
     /**
      * Adds the values of the trees to the scores of one row.
      *
-     * @param rowKeys room for a number a column
-     * @param at where its scores stand
-     * @return false, and nothing is added, if a number is missing
+     * @param rowKeys a buffer with one element per column
+     * @param at the index of the row's first score
+     * @return false, without adding anything, if a value is missing
      */
     boolean add(float[] row, long[] rowKeys, double[] into, int at) {
         if (!keys(row, rowKeys)) {
@@ -114,7 +114,7 @@ final class CompleteTrees {
         return true;
     }
 
-    /** Writes a row, or the columns at its beginning for which there is room, as keys; false if a number is missing. */
+    /** Converts as many of a row's values to keys as fit. Returns false if a value is missing. */
     static boolean keys(float[] row, long[] rowKeys) {
         boolean missing = false;
         int columns = Math.min(row.length, rowKeys.length);
@@ -125,17 +125,17 @@ final class CompleteTrees {
         return !missing;
     }
 
-    /** A number and its column; less than another of the same column exactly if the number is; 0 and -0 are equal. */
+    /** Packs a value and its column into a key that preserves order within the column. 0 and -0 are equal. */
     private static long key(float number, int column) {
         int bits = Float.floatToRawIntBits(number + 0.0f);
         return (long) (bits ^ (bits >> 31 & Integer.MAX_VALUE)) << COLUMN_BITS | column;
     }
 
-    /** What some trees come to for one row. */
+    /** Sums the leaf values of a range of trees for one row. */
     double sum(int from, int to, long[] rowKeys) {
         double a = 0;
         double b = 0;
-        for (int at = LEAVES * from; at < LEAVES * to; at += SIDE_BY_SIDE * LEAVES) {
+        for (int at = LEAVES * from; at < LEAVES * to; at += INTERLEAVED * LEAVES) {
             int place0 = 1;
             int place1 = 1;
             int place2 = 1;

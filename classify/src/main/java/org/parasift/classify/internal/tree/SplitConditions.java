@@ -3,45 +3,44 @@ package org.parasift.classify.internal.tree;
 import java.util.Arrays;
 
 /**
- * The conditions of the splits of trees: whether a column is below a threshold. Each has a number, however many splits
- * have it, and is tested for many rows at once, each of them a bit. Immutable.
+ * Numbers the distinct split conditions of an ensemble, each of which tests whether a column is below a threshold.
+ * Conditions are evaluated for many rows at once, with one bit per row. Immutable.
  */
 final class SplitConditions {
-    /** The condition that no row meets; nodes that complete a tree have it. */
+    /** The condition that no row meets, used by the nodes that pad a tree. */
     static final int NONE_BELOW = 0;
 
-    /** Where the conditions of each column begin; behind those of a column is room for rows that are below none. */
+    /** The first condition of each column. An extra slot after each column takes rows below no threshold. */
     private final int[] firstCondition;
-    /** Of each column the greatest power of two that is not above the number of thresholds; 0 without any. */
+    /** The largest power of two not above each column's number of thresholds, or 0 if it has none. */
     private final int[] halves;
-    /** Of each column where its thresholds begin: ascending, filled up with NaN to one less than twice that power. */
+    /** The start of each column's thresholds, which are ascending and padded with NaN to {@code 2 * half - 1}. */
     private final int[] firstThreshold;
 
     private final float[] thresholds;
 
-    /** Those of some trees. */
     SplitConditions(TreeNodes source) {
-        float[][] asked = asked(source);
-        this.firstCondition = new int[asked.length + 1];
-        this.halves = new int[asked.length];
-        this.firstThreshold = new int[asked.length];
+        float[][] byColumn = thresholdsByColumn(source);
+        this.firstCondition = new int[byColumn.length + 1];
+        this.halves = new int[byColumn.length];
+        this.firstThreshold = new int[byColumn.length];
         firstCondition[0] = NONE_BELOW + 1;
         int size = 0;
-        for (int c = 0; c < asked.length; c++) {
-            firstCondition[c + 1] = firstCondition[c] + asked[c].length + 1;
-            halves[c] = Integer.highestOneBit(asked[c].length);
+        for (int c = 0; c < byColumn.length; c++) {
+            firstCondition[c + 1] = firstCondition[c] + byColumn[c].length + 1;
+            halves[c] = Integer.highestOneBit(byColumn[c].length);
             firstThreshold[c] = size;
             size += Math.max(0, 2 * halves[c] - 1);
         }
         this.thresholds = new float[size];
         Arrays.fill(thresholds, Float.NaN);
-        for (int c = 0; c < asked.length; c++) {
-            System.arraycopy(asked[c], 0, thresholds, firstThreshold[c], asked[c].length);
+        for (int c = 0; c < byColumn.length; c++) {
+            System.arraycopy(byColumn[c], 0, thresholds, firstThreshold[c], byColumn[c].length);
         }
     }
 
-    /** Of each column the thresholds it is compared with. */
-    private static float[][] asked(TreeNodes source) {
+    /** Returns the distinct thresholds of each column, in ascending order. */
+    private static float[][] thresholdsByColumn(TreeNodes source) {
         int columns = source.columns().size();
         int[] splits = new int[columns];
         for (int node = 0; node < source.size(); node++) {
@@ -49,23 +48,23 @@ final class SplitConditions {
                 splits[source.column(node)]++;
             }
         }
-        float[][] asked = new float[columns][];
+        float[][] byColumn = new float[columns][];
         for (int c = 0; c < columns; c++) {
-            asked[c] = new float[splits[c]];
+            byColumn[c] = new float[splits[c]];
         }
         for (int node = 0; node < source.size(); node++) {
             if (!source.isLeaf(node)) {
                 int column = source.column(node);
-                asked[column][--splits[column]] = threshold(source, node);
+                byColumn[column][--splits[column]] = threshold(source, node);
             }
         }
         for (int c = 0; c < columns; c++) {
-            asked[c] = ascending(asked[c]);
+            byColumn[c] = ascending(byColumn[c]);
         }
-        return asked;
+        return byColumn;
     }
 
-    /** Numbers in ascending order, each once. */
+    /** Sorts values and removes duplicates. */
     private static float[] ascending(float[] numbers) {
         Arrays.sort(numbers);
         int count = 0;
@@ -77,17 +76,17 @@ final class SplitConditions {
         return Arrays.copyOf(numbers, count);
     }
 
-    /** A node's threshold; 0 for -0, which no number tells apart. */
+    /** Returns a node's threshold, with -0 replaced by the equivalent 0. */
     private static float threshold(TreeNodes source, int node) {
         return source.threshold(node) + 0.0f;
     }
 
-    /** Greater than the number of any condition. */
+    /** Returns an exclusive upper bound on the condition numbers. */
     int size() {
         return firstCondition[halves.length];
     }
 
-    /** The number of the condition of a split. */
+    /** Returns the number of a split's condition. */
     int number(TreeNodes source, int split) {
         int c = source.column(split);
         int from = firstThreshold[c];
@@ -96,11 +95,11 @@ final class SplitConditions {
     }
 
     /**
-     * Tests all conditions, column by column, so that all a column needs stays near the processor.
+     * Tests all conditions, one column at a time so that its data stays in the CPU cache.
      *
-     * @param rows of which the first {@code count} are asked, at most 64
-     * @param answers gets for each condition a bit for each row, 1 if below; room for {@link #size}
-     * @return false if a number is missing
+     * @param count the number of rows to test, at most 64
+     * @param answers receives {@link #size} masks with one bit per row, set if the value is below the threshold
+     * @return false if a value is missing
      */
     boolean answer(float[][] rows, int count, long[] answers) {
         answers[NONE_BELOW] = 0;
@@ -129,10 +128,7 @@ final class SplitConditions {
         return !missing;
     }
 
-    /**
-     * Marks the first threshold of a column that a number is below, for four rows side by side, since a binary search waits
-     * for each of its steps.
-     */
+    /** Marks the first threshold above each of four values. Interleaving hides the latency of binary search. */
     private void rank(int c, float a, float b, float d, float e, long bit, long[] answers) {
         float[] sorted = thresholds;
         int before = firstThreshold[c] - 1;

@@ -4,18 +4,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Decision trees as rows of numbers, one a node: the form that is built, stored, read and explained. A tree's nodes stand
- * together, the root first, and behind each split the node for numbers below its threshold. Immutable.
+ * Stores decision trees in flat arrays, the form used to build, save, load and explain them. A tree's nodes are
+ * contiguous with the root first, and each split is followed by its child for values below the threshold. Immutable.
  *
- * <p>Values are rounded to multiples of 2<sup>-{@value #BITS}</sup>. Sums of such numbers are exact in double precision in
- * whatever order they are added, so every way to score gives the same bits, and contributions add up to the score.
+ * <p>Values are rounded to multiples of 2<sup>-{@value #BITS}</sup>. Their sums are exact in double precision in any
+ * order, so all scoring methods give identical results and contributions add up to the score.
  */
 public final class TreeNodes {
     private static final int BITS = 40;
     private static final double UNIT = 1.0 / (1L << BITS);
     private static final double LIMIT = 1 << 10;
 
-    /** Ints of a node in {@link #nodes}: column, threshold, where to go if below, otherwise, if missing. */
+    /** The ints per node: column, threshold, and the children for below, not below and missing. */
     private static final int STRIDE = 5;
 
     private static final int LEAF = -1;
@@ -25,7 +25,7 @@ public final class TreeNodes {
     private final int[] roots;
     private final int[] outputs;
     private final int[] nodes;
-    /** Of each node: the mean value of the training rows below it; of a leaf what it adds. */
+    /** The value of each leaf, and for each split the mean value of the training rows that reached it. */
     private final double[] values;
 
     private TreeNodes(List<String> columns, double[] base, int[] roots, int[] outputs, int[] nodes, double[] values) {
@@ -37,7 +37,7 @@ public final class TreeNodes {
         this.values = values;
     }
 
-    /** The nearest multiple of the unit. */
+    /** Rounds a value to the nearest multiple of 2<sup>-{@value #BITS}</sup>. */
     public static double rounded(double value) {
         if (!(Math.abs(value) <= LIMIT)) {
             throw new IllegalArgumentException("value " + value + " (expected at most " + LIMIT + ")");
@@ -53,7 +53,7 @@ public final class TreeNodes {
         return base.length;
     }
 
-    /** The score of an output before any tree. */
+    /** Returns the initial score of an output. */
     public double base(int output) {
         return base[output];
     }
@@ -62,7 +62,7 @@ public final class TreeNodes {
         return roots.length;
     }
 
-    /** The output that a tree adds to. */
+    /** Returns the output that a tree adds to. */
     public int output(int tree) {
         return outputs[tree];
     }
@@ -71,12 +71,12 @@ public final class TreeNodes {
         return roots[tree];
     }
 
-    /** The node after the last one of a tree. */
+    /** Returns the index after a tree's last node. */
     public int end(int tree) {
         return tree + 1 < roots.length ? roots[tree + 1] : values.length;
     }
 
-    /** The number of nodes. */
+    /** Returns the number of nodes. */
     public int size() {
         return values.length;
     }
@@ -85,7 +85,7 @@ public final class TreeNodes {
         return column(node) == LEAF;
     }
 
-    /** The column that a split compares, -1 of a leaf. */
+    /** Returns the column that a split tests, or -1 for a leaf. */
     public int column(int node) {
         return nodes[node * STRIDE];
     }
@@ -98,7 +98,7 @@ public final class TreeNodes {
         return nodes[node * STRIDE + 2] / STRIDE;
     }
 
-    /** The node for numbers that are not below the threshold. */
+    /** Returns the child for values that are not below the threshold. */
     public int other(int node) {
         return nodes[node * STRIDE + 3] / STRIDE;
     }
@@ -111,11 +111,11 @@ public final class TreeNodes {
         return values[node];
     }
 
-    /** How many splits one passes in a tree at most. */
+    /** Returns the number of splits on a tree's longest path. */
     int depth(int tree) {
         int root = root(tree);
         int[] depths = new int[end(tree) - root];
-        for (int node = end(tree) - 1; node >= root; node--) { // what a split leads to stands behind it
+        for (int node = end(tree) - 1; node >= root; node--) { // children follow their parent
             if (!isLeaf(node)) {
                 depths[node - root] = 1 + Math.max(depths[below(node) - root], depths[other(node) - root]);
             }
@@ -123,7 +123,7 @@ public final class TreeNodes {
         return depths[0];
     }
 
-    /** Of two outputs the second less the first, as one output. */
+    /** Returns trees with one output: the second output minus the first. */
     public TreeNodes difference() {
         double[] signed = values.clone();
         for (int tree = 0; tree < roots.length; tree++) {
@@ -134,7 +134,7 @@ public final class TreeNodes {
         return new TreeNodes(columns, new double[] {base[1] - base[0]}, roots, new int[roots.length], nodes, signed);
     }
 
-    /** The same with all scores multiplied by a factor. */
+    /** Returns a copy with all scores multiplied by a factor. */
     public TreeNodes times(double factor) {
         double[] newBase =
                 Arrays.stream(base).map(value -> rounded(factor * value)).toArray();
@@ -143,7 +143,7 @@ public final class TreeNodes {
         return new TreeNodes(columns, newBase, roots, outputs, nodes, newValues);
     }
 
-    /** Writes the score of each output from a place on, from node to node; slow, but for trees of any depth and rows with missing numbers. */
+    /** Writes each output's score by plain traversal. This is slow, but supports any depth and missing values. */
     public void score(float[] row, double[] into, int from) {
         System.arraycopy(base, 0, into, from, base.length);
         for (int tree = 0; tree < roots.length; tree++) {
@@ -156,9 +156,9 @@ public final class TreeNodes {
     }
 
     /**
-     * Writes what each column contributes to the score of an output: along the path through each tree, every step's
-     * change of the mean value goes to the column that was compared (Saabas). Returns what is left: the score of a row of
-     * which nothing is known. This and all contributions add up to the score exactly.
+     * Writes each column's contribution to an output by the Saabas method: along the path through each tree, every
+     * change in the mean value is attributed to the column that was tested. Returns the expected score, which together
+     * with the contributions adds up to the score exactly.
      */
     public double contributions(float[] row, int output, double[] into) {
         Arrays.fill(into, 0, columns.size(), 0);
@@ -178,14 +178,14 @@ public final class TreeNodes {
         return rest;
     }
 
-    /** Where a row goes from the split whose ints begin at {@code at}. */
+    /** Returns the offset of the child that a row reaches from the split at offset {@code at}. */
     private int next(float[] row, int at) {
         float number = row[nodes[at]];
         float threshold = Float.intBitsToFloat(nodes[at + 1]);
         return nodes[at + (number < threshold ? 2 : number >= threshold ? 3 : 4)];
     }
 
-    /** Collects nodes, tree by tree. Owned by one thread. */
+    /** Collects nodes one tree at a time. Not thread-safe. */
     public static final class Builder {
         private final List<String> columns;
         private final double[] base;
@@ -208,12 +208,12 @@ public final class TreeNodes {
             return columns;
         }
 
-        /** Adds to the score that an output has before any tree. */
+        /** Adds to the initial score of an output. */
         public void addBase(int output, double more) {
             base[output] += more;
         }
 
-        /** Begins a tree; returns the number its root will have. */
+        /** Starts a tree and returns the index of its root. */
         public int begin(int output) {
             if (output < 0 || output >= base.length) {
                 throw new IllegalArgumentException("output " + output + " of " + base.length);
@@ -227,7 +227,9 @@ public final class TreeNodes {
             return size;
         }
 
-        /** Adds a split; the node added next is where numbers below the threshold go, {@link #link} says where others go. */
+        /**
+         * Adds a split. The next node added is its child for values below the threshold; {@link #link} sets the other.
+         */
         public int split(int column, float threshold, boolean missingBelow, double value) {
             if (column < 0 || column >= columns.size() || Float.isNaN(threshold)) {
                 throw new IllegalArgumentException(
@@ -247,7 +249,7 @@ public final class TreeNodes {
             return node;
         }
 
-        /** Says where all other numbers go. */
+        /** Sets a split's child for values that are not below the threshold. */
         public void link(int split, int other) {
             int at = STRIDE * split;
             nodes[at + 3] = STRIDE * other;
@@ -256,7 +258,7 @@ public final class TreeNodes {
             }
         }
 
-        /** Says what a node is worth, once that of the nodes below it is known. */
+        /** Sets the value of a node, once those of its children are known. */
         public void value(int node, double value) {
             values[node] = rounded(value);
         }
@@ -265,7 +267,7 @@ public final class TreeNodes {
             return values[node];
         }
 
-        /** Adds a tree of others for an output. */
+        /** Copies a tree from another ensemble to an output. */
         public void copy(int output, TreeNodes others, int tree) {
             int shift = begin(output) - others.root(tree);
             for (int node = others.root(tree); node < others.end(tree); node++) {

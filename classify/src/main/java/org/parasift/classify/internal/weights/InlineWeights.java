@@ -5,15 +5,15 @@ import org.parasift.features.FeatureVector;
 import org.parasift.features.KeyTable;
 
 /**
- * Three columns of 8-bit weights that stand in the table of their keys itself: where keys have
- * {@value Quantization#COMPACT_BITS} bits, a slot has room for them. Looking up a key then gives its weights without a second
- * access to memory: text scores take 1.7 µs a paragraph of scraped articles in place of 3.1.
+ * Stores three columns of 8-bit weights in the spare bits of a hash table with {@value Quantization#COMPACT_BITS}-bit
+ * keys. A lookup then needs no second memory access, which cuts the text scores of a scraped paragraph from 3.1 µs to
+ * 1.7 µs.
  */
 public final class InlineWeights {
     private static final int COLUMNS = 3;
     private static final int BYTES = 1 << Byte.SIZE;
 
-    /** Column by column the weight that each byte stands for. */
+    /** The weight that each byte represents, column by column. */
     private final double[] weightOf = new double[COLUMNS * BYTES];
 
     public InlineWeights(Quantization quantization) {
@@ -24,12 +24,12 @@ public final class InlineWeights {
         }
     }
 
-    /** Whether there is room for these weights. */
+    /** Tests whether weights with this quantization fit in the table. */
     public static boolean fits(Quantization quantization) {
         return quantization.scales().size() == COLUMNS && quantization.keyBits() <= Long.SIZE - COLUMNS * Byte.SIZE;
     }
 
-    /** The bytes of weights, row by row; null if there is no room for them, or bytes do not tell all weights exactly. */
+    /** Converts weights to bytes, row by row. Returns null if they do not fit or the conversion is inexact. */
     public static byte @Nullable [] bytes(float[] weights, Quantization quantization) {
         if (!fits(quantization)) {
             return null;
@@ -44,7 +44,7 @@ public final class InlineWeights {
         return bytes;
     }
 
-    /** The table of keys, with the bytes of their weights. */
+    /** Creates a table of keys that also holds their weights. */
     public static KeyTable table(long[] keys, byte[] bytes, int keyBits) {
         int[] notes = new int[keys.length];
         for (int row = 0, at = 0; row < notes.length; row++, at += COLUMNS) {

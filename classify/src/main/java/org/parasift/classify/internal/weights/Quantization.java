@@ -3,13 +3,13 @@ package org.parasift.classify.internal.weights;
 import java.util.List;
 
 /**
- * How much of keys and weights a model file keeps.
+ * The precision with which a model file stores keys and weights.
  *
- * @param keyBits how many high bits of a key count: 64 or {@value #COMPACT_BITS}
- * @param scales what the 8-bit weights of each column are multiplied with; empty if weights are floats
+ * @param keyBits the number of significant high bits of a key: 64 or {@value #COMPACT_BITS}
+ * @param scales the factor for each column's 8-bit weights, or empty if weights are floats
  */
 public record Quantization(int keyBits, List<Float> scales) {
-    /** Whole keys and floats. */
+    /** Full keys and float weights. */
     public static final Quantization NONE = new Quantization(Long.SIZE, List.of());
 
     public static final int COMPACT_BITS = 40;
@@ -21,19 +21,19 @@ public record Quantization(int keyBits, List<Float> scales) {
         }
     }
 
-    /** The 8-bit weight that comes nearest. */
+    /** Returns the nearest 8-bit weight. */
     public int toByte(float weight, int column) {
         float scale = scales.get(column);
         return scale == 0 ? 0 : Math.round(weight / scale);
     }
 
-    /** The weight that is kept in place of another: the nearest in the steps of its column, or the greatest there is. */
+    /** Rounds a weight to the nearest value that its column can store. */
     public float rounded(double weight, int column) {
         if (scales.isEmpty()) {
             return (float) weight;
         }
         float scale = scales.get(column);
-        double most = 127.0 * scale;
-        return scale * toByte((float) Math.max(-most, Math.min(most, weight)), column);
+        double max = 127.0 * scale;
+        return scale * toByte((float) Math.max(-max, Math.min(max, weight)), column);
     }
 }

@@ -12,7 +12,11 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
-/** In the table ␊ is a line feed, ␍ a carriage return, ↡ a form feed, ¶ a paragraph separator; paragraphs that begin with x are dropped. */
+/**
+ * In the table, ␊ is a line feed, ␍ a carriage return, ↡ a form feed and
+ *
+ * a paragraph separator. Paragraphs that start with x are dropped.
+ */
 class ParagraphCutsTest {
     @ParameterizedTest
     @CsvSource(
@@ -43,7 +47,7 @@ class ParagraphCutsTest {
                 "A␊↡x␊↡B => A␊↡B",
                 "A¶x␊B => A¶B",
             })
-    void takesLinesOutAndLeavesTheRest(String text, String expected) {
+    void removesLinesAndKeepsTheRest(String text, String expected) {
         assertThat(clean(decode(text))).isEqualTo(decode(expected));
     }
 
