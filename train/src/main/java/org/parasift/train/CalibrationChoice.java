@@ -2,6 +2,7 @@ package org.parasift.train;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -184,11 +185,8 @@ record CalibrationChoice(
         double[] probabilities =
                 row.probabilities().stream().mapToDouble(Double::doubleValue).toArray();
         calibration.apply(probabilities);
-        int best = 0;
-        for (int i = 1; i < probabilities.length; i++) {
-            best = probabilities[i] > probabilities[best] ? i : best;
-        }
-        return row.with(labels.get(best), Arrays.stream(probabilities).boxed().toList());
+        List<Double> calibrated = Arrays.stream(probabilities).boxed().toList();
+        return row.with(labels.get(calibrated.indexOf(Collections.max(calibrated))), calibrated);
     }
 
     private static double logLoss(List<List<Prediction>> folds, List<String> labels) {

@@ -112,7 +112,8 @@ public final class FineTuneRun {
     private Result run(TrainRun.Progress progress) throws IOException {
         progress.step("training from scratch", 0, 4);
         List<Fold> scratchFolds = new ArrayList<>();
-        TrainedModel scratch = TrainRun.train(corpus, settings, Optional.empty(), collecting(scratchFolds));
+        TrainedModel scratch =
+                TrainRun.train(corpus, settings, Optional.empty(), (what, done, of) -> {}, scratchFolds::add);
         progress.step("cross-validating the fine-tuned model", 1, 4);
         List<Fold> tunedFolds = crossValidate(scratch.split());
         progress.step("cross-validating by site", 2, 4);
@@ -146,18 +147,6 @@ public final class FineTuneRun {
                 "scoresOf",
                 selection.fineTuned() && !allKnown ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);
         selection.writeTo(json.putObject("selection"));
-    }
-
-    private static TrainRun.Progress collecting(List<Fold> folds) {
-        return new TrainRun.Progress() {
-            @Override
-            public void step(String what, int done, int of) {}
-
-            @Override
-            public void fold(Optional<Model> model, List<Prediction> predictions) {
-                folds.add(new Fold(model, predictions));
-            }
-        };
     }
 
     private List<Fold> crossValidate(Split split) {

@@ -19,6 +19,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
+import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
@@ -250,7 +251,8 @@ public final class TrainRun {
             throws IOException {
         TrainingOutput.requireFile(settings.output());
         Corpus corpus = data.trainable();
-        TrainedModel trained = train(corpus, settings, choice, progress);
+        TrainedModel trained =
+                train(corpus, settings, choice, progress, fold -> progress.fold(fold.model(), fold.predictions()));
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
         Result result = write(
@@ -259,7 +261,12 @@ public final class TrainRun {
         return result;
     }
 
-    static TrainedModel train(Corpus corpus, Settings settings, Optional<Choice> choice, Progress progress) {
+    static TrainedModel train(
+            Corpus corpus,
+            Settings settings,
+            Optional<Choice> choice,
+            Progress progress,
+            Consumer<CrossValidator.Fold> done) {
         FeatureRecipe recipe = settings.recipeFor(corpus);
         recipe.compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
@@ -274,7 +281,7 @@ public final class TrainRun {
                                 fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows",
                                 fold + 1,
                                 folds + 3),
-                        fold -> progress.fold(fold.model(), fold.predictions()));
+                        done);
     }
 
     /**

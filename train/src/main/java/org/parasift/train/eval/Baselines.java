@@ -77,17 +77,17 @@ public enum Baselines {
         return all;
     }
 
-    private static List<Prediction> answers(List<String> labels, List<Example> rows, Function<Example, String> rule) {
-        Map<String, List<Double>> certain = labels.stream()
-                .collect(Collectors.toMap(
-                        label -> label,
-                        label -> List.copyOf(labels.stream()
-                                .map(each -> each.equals(label) ? 1.0 : 0.0)
-                                .toList())));
+    /** Predicts the label that a rule gives each row, with certainty. */
+    static List<Prediction> answers(List<String> labels, List<Example> rows, Function<Example, String> rule) {
+        List<List<Double>> certain = labels.stream()
+                .map(label -> List.copyOf(labels.stream()
+                        .map(each -> each.equals(label) ? 1.0 : 0.0)
+                        .toList()))
+                .toList();
         return rows.stream()
                 .map(row -> {
                     String label = rule.apply(row);
-                    return new Prediction(row, label, certain.getOrDefault(label, List.of()));
+                    return new Prediction(row, label, certain.get(labels.indexOf(label)));
                 })
                 .toList();
     }

@@ -47,11 +47,7 @@ public record CrossValidator(int threads) {
         /** Predicts the only label of training rows that are not {@linkplain #canTrain enough for a model}. */
         public static Fold constant(List<Example> train, List<String> labels, List<Example> test) {
             String only = train.isEmpty() ? labels.get(0) : train.get(0).label();
-            List<Double> certain =
-                    labels.stream().map(label -> label.equals(only) ? 1.0 : 0.0).toList();
-            return new Fold(
-                    Optional.empty(),
-                    test.stream().map(row -> new Prediction(row, only, certain)).toList());
+            return new Fold(Optional.empty(), Baselines.answers(labels, test, row -> only));
         }
     }
 

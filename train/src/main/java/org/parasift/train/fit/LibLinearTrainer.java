@@ -9,6 +9,7 @@ import de.bwaldvogel.liblinear.Problem;
 import de.bwaldvogel.liblinear.SolverType;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -43,23 +44,22 @@ final class LibLinearTrainer {
             parameter.setWeights(rows.balance(), IntStream.range(0, labels).toArray());
         }
         Linear.disableDebugOutput();
-        Model model = Linear.train(problem(rows), parameter);
-        double[] fitted = model.getFeatureWeights();
-        int[] order = model.getLabels();
-        double[] bias = new double[labels];
-        double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
-        // With two labels there is one weight vector, in favour of the first in LibLinear's order.
-        int vectors = labels == 2 ? 1 : labels;
-        for (int place = 0; place < labels; place++) {
-            int label = order[place];
-            int vector = labels == 2 ? 0 : place;
-            double sign = labels == 2 && place == 1 ? -1 : 1;
-            for (int c = 0; c < rows.columns(); c++) {
-                weights[c * labels + label] = sign * fitted[c * vectors + vector];
-            }
-            bias[label] = sign * fitted[rows.columns() * vectors + vector];
-        }
-        return new LinearFit(Link.ONE_VS_REST, bias, weights);
+        return weights(
+                Linear.train(problem(rows), parameter),
+                IntStream.range(0, labels).toArray(),
+                rows.columns());
+    }
+
+    /** Reads a trained model's weights; {@code ids} holds LibLinear's number for each label. */
+    static LinearFit weights(Model model, int[] ids, int columns) {
+        List<Integer> order = Arrays.stream(model.getLabels()).boxed().toList();
+        double[] weights = model.getFeatureWeights();
+        // Two labels share one vector, in favour of LibLinear's first label, except with the Crammer-Singer solver.
+        int vectors = weights.length / (columns + 1);
+        return LinearFit.of(Link.ONE_VS_REST, ids.length, columns, (label, column) -> {
+            int place = order.indexOf(ids[label]);
+            return vectors > 1 ? weights[column * vectors + place] : place == 0 ? weights[column] : -weights[column];
+        });
     }
 
     /** The rows as LibLinear reads them: columns count from 1 and ascend, the last is the bias. */

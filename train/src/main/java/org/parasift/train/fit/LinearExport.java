@@ -2,7 +2,6 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.IntStream;
 import org.parasift.classify.LinearModels;
 import org.parasift.classify.Model;
@@ -65,23 +64,13 @@ final class LinearExport {
                     session.open(example.article());
                 }
                 session.classify(example.paragraph());
-                requireEqual(session, fitted.probabilities(rows, row), example, model, tolerance);
+                ParityException.check(
+                        () -> "article " + example.article().id() + ", paragraph " + example.paragraph(),
+                        model.labels(),
+                        session::probability,
+                        fitted.probabilities(rows, row),
+                        tolerance);
             }
         });
-    }
-
-    private static void requireEqual(Session found, double[] expected, Example example, Model model, double tolerance) {
-        for (int l = 0; l < expected.length; l++) {
-            if (!(Math.abs(found.probability(l) - expected[l]) <= tolerance)) {
-                throw new ParityException(String.format(
-                        Locale.ROOT,
-                        "article %s, paragraph %d: P(%s) = %.9f as exported, %.9f as trained",
-                        example.article().id(),
-                        example.paragraph(),
-                        model.labels().get(l),
-                        found.probability(l),
-                        expected[l]));
-            }
-        }
     }
 }

@@ -55,9 +55,7 @@ final class PlattScaledTrainer {
         for (int i = 0; i < weights.length; i++) {
             weights[i] *= slope[i % labels];
         }
-        for (int l = 0; l < labels; l++) {
-            bias[l] = slope[l] * fitted.bias[l] + intercept[l];
-        }
+        Arrays.setAll(bias, l -> slope[l] * fitted.bias[l] + intercept[l]);
         return new LinearFit(Link.ONE_VS_REST, bias, weights);
     }
 
@@ -69,22 +67,18 @@ final class PlattScaledTrainer {
         return row -> part.scores(rows, row);
     }
 
-    /** The margins of held-out rows by a model that has not seen their article; null for rows not held out. */
+    /** Returns the margins of held-out rows under a model trained without their article; null for rows not held out. */
     private static double[] @Nullable [] heldOut(
             FeatureMatrix rows, long seed, LinearFit fitted, Function<boolean[], IntFunction<double[]>> without) {
         int begin = new SplittableRandom(seed).nextInt(FOLDS);
         int[] fold = folds(rows, rows.group, begin);
         if (!everyLabelIsInEveryTraining(rows, fold)) {
-            int[] single = new int[rows.size()];
-            Arrays.setAll(single, r -> r);
-            fold = folds(rows, single, begin);
+            fold = folds(rows, IntStream.range(0, rows.size()).toArray(), begin);
         }
         double[] @Nullable [] margins = new double[rows.size()][];
         if (!everyLabelIsInEveryTraining(rows, fold)) {
             // A label has one or two rows, so nothing can be held out: margins on the training rows are used.
-            for (int r = 0; r < margins.length; r++) {
-                margins[r] = fitted.scores(rows, r);
-            }
+            Arrays.setAll(margins, r -> fitted.scores(rows, r));
             return margins;
         }
         int tried = Arrays.stream(rows.support()).min().orElse(0) >= ENOUGH_FOR_ONE_FOLD ? 1 : FOLDS;
@@ -115,19 +109,12 @@ final class PlattScaledTrainer {
     }
 
     private static boolean everyLabelIsInEveryTraining(FeatureMatrix rows, int[] fold) {
-        boolean[][] seen = new boolean[FOLDS][rows.labels.size()];
-        for (int r = 0; r < fold.length; r++) {
-            for (int f = 0; f < FOLDS; f++) {
-                seen[f][rows.label[r]] |= fold[r] != f;
-            }
-        }
-        for (boolean[] training : seen) {
-            for (boolean label : training) {
-                if (!label) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return IntStream.range(0, FOLDS)
+                .allMatch(f -> rows.labels.size()
+                        == IntStream.range(0, fold.length)
+                                .filter(r -> fold[r] != f)
+                                .map(r -> rows.label[r])
+                                .distinct()
+                                .count());
     }
 }

@@ -3,7 +3,6 @@ package org.parasift.train.fit;
 import com.oracle.labs.mlrg.olcut.util.Pair;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
@@ -64,24 +63,13 @@ final class TribuoExport {
             return LinearFit.of(link, ids.length, rows.columns(), (label, column) -> weights.get(ids[label], column));
         }
         if (model instanceof LibLinearClassificationModel library) {
-            return libLinear(library.getInnerModels().get(0), ids, rows.columns());
+            return LibLinearTrainer.weights(library.getInnerModels().get(0), ids, rows.columns());
         }
         if (model instanceof MultinomialNaiveBayesModel) {
             String alpha = Objects.requireNonNull(Provenances.of(model).get("provenance.trainer.alpha"));
             return naiveBayes(model, rows, Double.parseDouble(alpha));
         }
         throw config.notExportable(model.getClass().getSimpleName() + " is not linear");
-    }
-
-    private static LinearFit libLinear(de.bwaldvogel.liblinear.Model model, int[] ids, int columns) {
-        List<Integer> order = Arrays.stream(model.getLabels()).boxed().toList();
-        double[] weights = model.getFeatureWeights();
-        // Two labels share one vector, in favour of LibLinear's first label, except with the Crammer-Singer solver.
-        int vectors = weights.length / (columns + 1);
-        return LinearFit.of(Link.ONE_VS_REST, ids.length, columns, (label, column) -> {
-            int place = order.indexOf(ids[label]);
-            return vectors > 1 ? weights[column * vectors + place] : place == 0 ? weights[column] : -weights[column];
-        });
     }
 
     private static LinearFit naiveBayes(Model<Label> model, FeatureMatrix rows, double alpha) {
@@ -126,18 +114,9 @@ final class TribuoExport {
             if (!model.generatesProbabilities()) {
                 Link.ONE_VS_REST.apply(expected);
             }
-            double[] found = exported.apply(rows[i]);
-            for (int l = 0; l < expected.length; l++) {
-                if (!(Math.abs(found[l] - expected[l]) <= TOLERANCE)) {
-                    throw new ParityException(String.format(
-                            Locale.ROOT,
-                            "row %d: P(%s) = %.9f as exported, %.9f as trained",
-                            rows[i],
-                            labels.get(l),
-                            found[l],
-                            expected[l]));
-                }
-            }
+            int row = rows[i];
+            double[] found = exported.apply(row);
+            ParityException.check(() -> "row " + row, labels, label -> found[label], expected, TOLERANCE);
         }
     }
 }

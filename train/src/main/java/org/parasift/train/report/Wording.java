@@ -56,6 +56,9 @@ public final class Wording {
         if (name.equals("bias")) {
             return "base score (bias)";
         }
+        if (name.startsWith("vector:")) {
+            return "meaning (pretrained vector, dimension " + name.substring("vector:".length()) + ")";
+        }
         if (name.startsWith("word:^ ")) {
             return "begins with “" + name.substring("word:^ ".length()) + "”";
         }

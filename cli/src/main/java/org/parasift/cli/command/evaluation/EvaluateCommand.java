@@ -57,27 +57,27 @@ public final class EvaluateCommand extends BaseCommand {
         Corpus corpus =
                 columns.read(console, data).spelledLike(classifier.model().labels());
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
-        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, intervals);
-        Evaluation evaluation = judged.evaluation();
+        Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
+        Evaluation evaluation = result.evaluation();
         if (report.instead()) {
             console.say(text(corpus, evaluation).stripTrailing());
         } else {
             json.write(console, text(corpus, evaluation), evaluation::toJson);
         }
         if (report.isWanted()) {
-            report.write(console, page(classifier.model(), corpus, judged));
+            report.write(console, page(classifier.model(), corpus, result));
         }
         return ExitCode.DONE;
     }
 
-    private Report page(Model scored, Corpus corpus, Evaluation.Judged judged) {
+    private Report page(Model scored, Corpus corpus, Evaluation.Judged result) {
         Findings findings = new Findings();
-        findings.add(Optional.of(scored), judged.predictions());
+        findings.add(Optional.of(scored), result.predictions());
         return new Report(
                 corpus,
                 Optional.empty(),
-                judged.evaluation(),
-                judged.predictions(),
+                result.evaluation(),
+                result.predictions(),
                 scored,
                 findings,
                 Optional.empty(),
