@@ -68,20 +68,18 @@ public record Article(String id, String text, List<Paragraph> paragraphs) {
     }
 
     /**
-     * Returns the text of a paragraph.
+     * {@return the text of a paragraph}
      *
      * @param paragraph a paragraph of this article
-     * @return its text
      */
     public String text(Paragraph paragraph) {
         return text.substring(paragraph.start(), paragraph.end());
     }
 
     /**
-     * Returns the text of the paragraph at an index.
+     * {@return the text of the paragraph at an index}
      *
      * @param index the zero-based index
-     * @return its text
      */
     public String text(int index) {
         return text(paragraphs.get(index));

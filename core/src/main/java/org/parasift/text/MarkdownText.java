@@ -67,10 +67,9 @@ public final class MarkdownText {
     }
 
     /**
-     * Tests whether a line consists of links or images, apart from a list marker.
+     * {@return whether a line consists of links or images, apart from a list marker}
      *
      * @param line the line
-     * @return whether all its words are in links
      */
     public static boolean isLinks(String line) {
         if (!line.contains("](")) {

@@ -71,10 +71,9 @@ public final class ParagraphSplitter {
     }
 
     /**
-     * Tests whether a character ends a line. Both characters of a CRLF pair do.
+     * {@return whether a character ends a line, as both characters of a CRLF pair do}
      *
      * @param c the character
-     * @return whether it is a line terminator
      */
     public static boolean isLineEnd(char c) {
         return c <= '\r' ? c >= '\n' : c >= '\u0085' && WhiteSpace.isRareLineEnd(c);

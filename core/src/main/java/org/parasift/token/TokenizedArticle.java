@@ -108,20 +108,18 @@ public final class TokenizedArticle {
     }
 
     /**
-     * Returns where the tokens of a paragraph start in {@link #tokens}.
+     * {@return the index in {@link #tokens} of a paragraph's first token}
      *
      * @param paragraph the index of the paragraph
-     * @return the index of its first token
      */
     public int first(int paragraph) {
         return first[paragraph];
     }
 
     /**
-     * Returns where the tokens of a paragraph end in {@link #tokens}.
+     * {@return the index in {@link #tokens} after a paragraph's last token}
      *
      * @param paragraph the index of the paragraph
-     * @return the index after its last token
      */
     public int end(int paragraph) {
         return first[paragraph + 1];

@@ -56,10 +56,9 @@ public final class Tokenizer {
     }
 
     /**
-     * Returns a tokenizer with tailorings.
+     * {@return a shared tokenizer with tailorings}
      *
      * @param tailorings the changes to the standard rules
-     * @return a shared instance
      */
     public static Tokenizer with(Set<Tailoring> tailorings) {
         return tailorings.isEmpty() ? STANDARD : TAILORED.computeIfAbsent(Set.copyOf(tailorings), Tokenizer::new);
@@ -71,10 +70,9 @@ public final class Tokenizer {
     }
 
     /**
-     * Tokenizes a text into a list.
+     * {@return the tokens of a text, in order}
      *
      * @param text the text
-     * @return the tokens in order
      */
     public List<Token> tokenize(String text) {
         Tokens tokens = new Tokens();
@@ -184,12 +182,11 @@ public final class Tokenizer {
     }
 
     /**
-     * Computes {@link #hash(String)} for a range of an array.
+     * {@return the {@link #hash(String)} of a range of an array}
      *
      * @param text the characters
      * @param start the start offset, inclusive
      * @param end the end offset, exclusive
-     * @return the hash
      * @throws IndexOutOfBoundsException if the range is outside the array
      */
     public static long hash(char[] text, int start, int end) {

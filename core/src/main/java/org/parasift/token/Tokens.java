@@ -49,40 +49,36 @@ public final class Tokens {
     }
 
     /**
-     * Returns the start offset of a token, in bytes if the input was UTF-8.
+     * {@return the inclusive start offset of a token, in bytes if the input was UTF-8}
      *
      * @param i the index of the token
-     * @return the offset, inclusive
      */
     public int start(int i) {
         return bounds[2 * i];
     }
 
     /**
-     * Returns the end offset of a token, in bytes if the input was UTF-8.
+     * {@return the exclusive end offset of a token, in bytes if the input was UTF-8}
      *
      * @param i the index of the token
-     * @return the offset, exclusive
      */
     public int end(int i) {
         return bounds[2 * i + 1];
     }
 
     /**
-     * Returns the kind of a token.
+     * {@return the kind of a token}
      *
      * @param i the index of the token
-     * @return the kind
      */
     public TokenKind kind(int i) {
         return KINDS[kinds[i]];
     }
 
     /**
-     * Returns the hash of a token's folded text, as defined by {@link Tokenizer#hash(String)}.
+     * {@return the hash of a token's folded text, as defined by {@link Tokenizer#hash(String)}}
      *
      * @param i the index of the token
-     * @return the 64-bit hash
      * @throws IllegalStateException if this buffer was created by {@link #withoutHashes}
      */
     public long hash(int i) {

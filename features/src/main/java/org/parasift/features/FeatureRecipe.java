@@ -117,10 +117,9 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     }
 
     /**
-     * Changes the weighting.
+     * {@return a copy with another weighting}
      *
      * @param other the new weighting
-     * @return a copy with that weighting
      */
     public FeatureRecipe with(Weighting other) {
         return new FeatureRecipe(tailorings, families, other);
@@ -142,20 +141,18 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     }
 
     /**
-     * Creates an extractor with idf weights.
+     * {@return an extractor with idf weights}
      *
      * @param idf the inverse document frequencies
-     * @return the extractor
      */
     public FeatureExtractor compile(Idf idf) {
         return compile(Knowledge.NONE.with(idf));
     }
 
     /**
-     * Creates an extractor with learned data.
+     * {@return an extractor with learned data}
      *
      * @param knowledge the data that the families require
-     * @return the extractor
      * @throws IllegalArgumentException if required data is missing
      */
     public FeatureExtractor compile(Knowledge knowledge) {

@@ -74,20 +74,18 @@ public final class FeatureVector {
     }
 
     /**
-     * Returns the result of the last {@link #find} for a feature.
+     * {@return a feature's row plus 1 from the last {@link #find}, or 0 if it was not found}
      *
      * @param i the feature's index
-     * @return its row plus 1, or 0 if it was not found
      */
     public int row(int i) {
         return Objects.requireNonNull(found).foundRow(entries[i]);
     }
 
     /**
-     * Returns the note that the last {@link #find} found for a feature.
+     * {@return a feature's note from the last {@link #find}, or 0 if it has none}
      *
      * @param i the feature's index
-     * @return its note, or 0 if it has none
      */
     public int note(int i) {
         return Objects.requireNonNull(found).foundNote(entries[i]);

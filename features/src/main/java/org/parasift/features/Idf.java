@@ -26,20 +26,18 @@ public final class Idf {
         public static final Steps EXACT = new Steps(Long.SIZE, 0, 0);
 
         /**
-         * Decodes a weight.
+         * {@return the weight that is a number of steps above the smallest}
          *
          * @param count a number of steps
-         * @return the weight that many steps above the smallest
          */
         public float weight(int count) {
             return least + step * count;
         }
 
         /**
-         * Encodes a weight.
+         * {@return the number of steps that is nearest to a weight}
          *
          * @param weight the weight
-         * @return the nearest number of steps
          */
         public int count(float weight) {
             return step == 0 ? 0 : Math.round((weight - least) / step);

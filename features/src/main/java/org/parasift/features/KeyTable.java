@@ -15,10 +15,9 @@ public final class KeyTable {
     }
 
     /**
-     * Creates a table in which the row of {@code keys[i]} is {@code i}.
+     * {@return a table in which the row of {@code keys[i]} is {@code i}}
      *
      * @param keys distinct keys
-     * @return the table
      * @throws IllegalArgumentException if a key is repeated
      */
     public static KeyTable of(long[] keys) {
@@ -26,33 +25,30 @@ public final class KeyTable {
     }
 
     /**
-     * Creates a table that compares only the high bits of keys.
+     * {@return a table that compares only the high bits of keys}
      *
      * @param keys distinct keys whose other bits are zero
      * @param bits the number of significant high bits
-     * @return the table
      */
     public static KeyTable of(long[] keys, int bits) {
         return of(keys, bits, new int[0]);
     }
 
     /**
-     * Creates a table that stores a small number, its note, with each key.
+     * {@return a table that stores a small number, its note, with each key}
      *
      * @param keys distinct keys whose other bits are zero
      * @param bits the number of significant high bits
      * @param notes one non-negative number of at most {@code 64 - bits} bits per key; if empty, all notes are 0
-     * @return the table
      */
     public static KeyTable of(long[] keys, int bits, int[] notes) {
         return new KeyTable(new KeyIndex(keys, bits, notes));
     }
 
     /**
-     * Sorts indices by key. The sort is stable.
+     * {@return the indices of keys, stably sorted in ascending unsigned key order}
      *
      * @param keys any keys
-     * @return their indices in ascending unsigned key order
      */
     public static int[] order(long[] keys) {
         long[] sorted = new long[keys.length];

@@ -60,7 +60,7 @@ public final class Lexicon {
     }
 
     /**
-     * Restores a lexicon from quantized vectors.
+     * {@return a lexicon restored from quantized vectors}
      *
      * @param dimensions the dimension of the vectors
      * @param unknownIdf the idf of unknown words
@@ -68,7 +68,6 @@ public final class Lexicon {
      * @param idf the idf of each word
      * @param scales the scale of each word's vector
      * @param vectors the quantized vectors, one after another
-     * @return the lexicon
      */
     public static Lexicon of(
             int dimensions, float unknownIdf, long[] keys, float[] idf, float[] scales, byte[] vectors) {
@@ -127,11 +126,10 @@ public final class Lexicon {
     }
 
     /**
-     * Computes a dot product exactly as the semantic features do.
+     * {@return a dot product, computed exactly as the semantic features do}
      *
      * @param one a vector
      * @param other a vector of the same dimension
-     * @return the dot product
      */
     public static float dot(float[] one, float[] other) {
         return DotProducts.dot(one, other);

@@ -33,12 +33,11 @@ public final class LineMemory {
     }
 
     /**
-     * Creates a memory.
+     * {@return a memory of the given lines}
      *
      * @param keys distinct keys of lines and templates
      * @param articles the number of articles in which each appeared
      * @param sites the number of sites in which each appeared
-     * @return the memory
      */
     public static LineMemory of(long[] keys, int[] articles, int[] sites) {
         return new LineMemory(keys.clone(), articles.clone(), sites.clone());

@@ -24,10 +24,9 @@ public record Orders(int mask) {
     }
 
     /**
-     * Creates a set.
+     * {@return a set of the given lengths}
      *
      * @param lengths the n-gram lengths, in any order
-     * @return the set
      */
     public static Orders of(int... lengths) {
         int mask = 0;

@@ -8,12 +8,11 @@ public final class Stems {
     private Stems() {}
 
     /**
-     * Computes the key of a token's stem.
+     * {@return the key of a token's stem, or 0 for a short word, a number or a stop word}
      *
      * @param text the tokenized characters
      * @param tokens the tokens
      * @param i the token's index
-     * @return the key, or 0 for a short word, a number or a stop word
      */
     public static long key(char[] text, Tokens tokens, int i) {
         return Stemmer.key(text, tokens, i);
