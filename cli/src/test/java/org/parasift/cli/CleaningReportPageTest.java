@@ -111,6 +111,10 @@ class CleaningReportPageTest {
         String page = clean(table.toString());
         List<String> thresholds = matches(page, "name=\"threshold\" value=\"([^\"]+)");
         List<String> kept = matches(page, "</label></th><td>(\\d+)");
+        int current =
+                Integer.parseInt(matches(page, "<td>(\\d+)</td><td>this run").get(0));
+        assertThat(page)
+                .contains("<td>" + kept.get(0) + "</td><td>+" + (Integer.parseInt(kept.get(0)) - current) + "</td>");
         assertThat(kept.stream().distinct()).hasSizeGreaterThan(3);
         for (int i = 0; i < thresholds.size(); i++) {
             Run run = Run.in(

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
@@ -111,16 +111,16 @@ public final class LabelApi implements AutoCloseable {
 
     /** Handles a request, or returns null if the endpoint is unknown. */
     @Nullable
-    JsonNode answer(String question, JsonNode asked) throws IOException {
-        return switch (question) {
+    JsonNode answer(String endpoint, JsonNode request) throws IOException {
+        return switch (endpoint) {
             case "state" -> state();
-            case "next" -> next(asked.path("skip").asInt(-1));
-            case "article" -> article(number(asked, "article", labelling.size()));
-            case "label" -> label(asked);
-            case "label-all" -> labelAll(asked);
-            case "finish" -> finish(asked);
+            case "next" -> next(request.path("skip").asInt(-1));
+            case "article" -> article(number(request, "article", labelling.size()));
+            case "label" -> label(request);
+            case "label-all" -> labelAll(request);
+            case "finish" -> finish(request);
             case "undo" -> undo();
-            case "try" -> tryIt();
+            case "try" -> saveModel();
             case "end" -> {
                 end.countDown();
                 yield state();
@@ -129,45 +129,34 @@ public final class LabelApi implements AutoCloseable {
         };
     }
 
-    private static int number(JsonNode asked, String name, int below) {
-        int number = asked.path(name).asInt(-1);
+    private static int number(JsonNode request, String name, int below) {
+        int number = request.path(name).asInt(-1);
         if (number < 0 || number >= below) {
-            throw new IllegalArgumentException(name + " " + asked.path(name) + " (expected 0 to " + (below - 1) + ")");
+            throw new IllegalArgumentException(
+                    name + " " + request.path(name) + " (expected 0 to " + (below - 1) + ")");
         }
         return number;
     }
 
-    // ---- articles
-
     private JsonNode next(int skip) {
-        int next = -1;
+        Optional<Integer> next;
         synchronized (skipped) {
-            if (skip >= 0) {
-                skipped.add(skip);
-            }
+            skipped.add(skip);
             next = open(skipped);
-            if (next < 0) {
+            if (next.isEmpty()) {
                 skipped.clear();
-                next = open(Set.of(skip));
-                next = next < 0 ? open(Set.of()) : next;
+                next = open(Set.of(skip)).or(() -> open(Set.of()));
             }
         }
-        return next < 0 ? JSON.createObjectNode().put("allDone", true) : article(next);
+        return next.map(this::article).orElse(JSON.createObjectNode().put("allDone", true));
     }
 
-    /** Returns a partly labelled article, or else the most informative one, or -1 if none is left. */
-    private int open(Set<Integer> without) {
-        for (int article : labelling.labelled()) {
-            if (labelling.isBegun(article) && !without.contains(article)) {
-                return article;
-            }
-        }
-        for (int article : blind ? shuffled() : training.lesson().order()) {
-            if (!labelling.isDone(article) && !without.contains(article)) {
-                return article;
-            }
-        }
-        return -1;
+    /** Returns a partly labelled article, or else the next one in order. */
+    private Optional<Integer> open(Set<Integer> without) {
+        List<Integer> order = blind ? shuffled() : training.lesson().order();
+        return Stream.concat(labelling.labelled().stream(), order.stream())
+                .filter(article -> !labelling.isDone(article) && !without.contains(article))
+                .findFirst();
     }
 
     private List<Integer> shuffled() {
@@ -179,27 +168,18 @@ public final class LabelApi implements AutoCloseable {
 
     private JsonNode article(int number) {
         List<Example> rows = labelling.rows(number);
-        ObjectNode answer = JSON.createObjectNode();
-        answer.put("article", number)
-                .put("id", rows.get(0).article().id())
-                .put("site", rows.get(0).site())
+        Example first = rows.get(0);
+        ObjectNode answer = JSON.createObjectNode()
+                .put("article", number)
+                .put("id", first.article().id())
+                .put("site", first.site())
                 .put("done", labelling.isDone(number))
                 .put("title", labelling.title(number))
                 .put("blind", blind);
         ArrayNode paragraphs = answer.putArray("paragraphs");
-        if (blind) {
-            rows.forEach(
-                    row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
-            return answer;
-        }
-        Suggestions suggestions = new Suggestions(
-                rows.get(0).configure(training.lesson().classifier()),
-                rows.get(0).article());
-        answer.put("offTopic", suggestions.isOffTopic()).put("notice", suggestions.notice());
-        for (Example row : rows) {
-            ObjectNode paragraph = paragraphs.addObject().put("text", row.text());
-            suggestions.describe(row.paragraph(), paragraph);
-            given(paragraph, row);
+        rows.forEach(row -> given(paragraphs.addObject().put("text", row.text()).put("proposed", ON_TOPIC), row));
+        if (!blind) {
+            Suggestions.addTo(answer, first.configure(training.lesson().classifier()), first.article());
         }
         return answer;
     }
@@ -211,30 +191,28 @@ public final class LabelApi implements AutoCloseable {
                 .put("sure", row.label().isEmpty() || row.sure() != Sure.NO);
     }
 
-    // ---- labels
-
-    private JsonNode label(JsonNode asked) throws IOException {
-        int article = number(asked, "article", labelling.size());
-        int paragraph = number(asked, "paragraph", labelling.rows(article).size());
-        String label = labelOf(asked.path("label"));
-        String kind = asked.path("kind").asText("");
+    private JsonNode label(JsonNode request) throws IOException {
+        int article = number(request, "article", labelling.size());
+        int paragraph = number(request, "paragraph", labelling.rows(article).size());
+        String label = labelOf(request.path("label"));
+        String kind = request.path("kind").asText("");
         if (!kind.isEmpty() && !(KINDS.contains(kind) && label.equals(SPAM))) {
             throw new IllegalArgumentException("kind " + kind + " is not valid for label " + label);
         }
         boolean wasDone = labelling.isDone(article);
-        labelling.label(article, paragraph, label, kind, asked.path("sure").asBoolean(true) ? Sure.YES : Sure.NO);
+        labelling.label(article, paragraph, label, kind, request.path("sure").asBoolean(true) ? Sure.YES : Sure.NO);
         if (wasDone || labelling.isDone(article)) {
             teach();
         }
         return changed(article, paragraph);
     }
 
-    private JsonNode labelAll(JsonNode asked) throws IOException {
-        int article = number(asked, "article", labelling.size());
-        int paragraph = number(asked, "paragraph", labelling.rows(article).size());
-        String label = labelOf(asked.path("label"));
-        if (asked.has("story")) {
-            labelling.keepStory(article, paragraph, labelsOf(asked.path("story"), article));
+    private JsonNode labelAll(JsonNode request) throws IOException {
+        int article = number(request, "article", labelling.size());
+        int paragraph = number(request, "paragraph", labelling.rows(article).size());
+        String label = labelOf(request.path("label"));
+        if (request.has("story")) {
+            labelling.keepStory(article, paragraph, labelsOf(request.path("story"), article));
         } else {
             labelling.labelAll(article, paragraph, label);
         }
@@ -242,26 +220,26 @@ public final class LabelApi implements AutoCloseable {
         return changed(article, paragraph);
     }
 
-    private static String labelOf(JsonNode asked) {
-        if (!LabelFile.LABELS.contains(asked.asText())) {
+    private static String labelOf(JsonNode request) {
+        if (!LabelFile.LABELS.contains(request.asText())) {
             throw new IllegalArgumentException(
-                    "label " + asked + " (expected " + String.join(" or ", LabelFile.LABELS) + ")");
+                    "label " + request + " (expected " + String.join(" or ", LabelFile.LABELS) + ")");
         }
-        return asked.asText();
+        return request.asText();
     }
 
-    private JsonNode finish(JsonNode asked) throws IOException {
-        int article = number(asked, "article", labelling.size());
-        List<String> shown = labelsOf(asked.path("shown"), article);
-        labelling.finish(article, number(asked, "paragraph", shown.size()), shown, !blind);
+    private JsonNode finish(JsonNode request) throws IOException {
+        int article = number(request, "article", labelling.size());
+        List<String> shown = labelsOf(request.path("shown"), article);
+        labelling.finish(article, number(request, "paragraph", shown.size()), shown, !blind);
         teach();
         return changed(article, 0);
     }
 
-    private List<String> labelsOf(JsonNode asked, int article) {
+    private List<String> labelsOf(JsonNode request, int article) {
         int paragraphs = labelling.rows(article).size();
         List<String> labels = new ArrayList<>();
-        asked.forEach(label -> labels.add(labelOf(label)));
+        request.forEach(label -> labels.add(labelOf(label)));
         if (labels.size() != paragraphs) {
             throw new IllegalArgumentException(labels.size() + " labels for " + paragraphs + " paragraphs");
         }
@@ -285,8 +263,6 @@ public final class LabelApi implements AutoCloseable {
         return answer;
     }
 
-    // ---- training state
-
     private ObjectNode state() {
         SiteTraining.Lesson lesson = training.lesson();
         ObjectNode state = JSON.createObjectNode();
@@ -300,23 +276,29 @@ public final class LabelApi implements AutoCloseable {
                 .put("lately", lesson.latest().articles())
                 .put("changedLately", lesson.latest().changed())
                 .put("paragraphs", lesson.latest().paragraphs());
-        List<Example> counted = labelling.labelled().stream()
-                .flatMap(number -> labelling.rows(number).stream())
-                .filter(Example::counts)
-                .toList();
-        state.put("labels", counted.size())
-                .put(
-                        "accepted",
-                        counted.stream()
-                                .filter(row -> row.metadata().accepted())
-                                .count());
         ArrayNode labelled = state.putArray("labelled");
-        labelling.labelled().forEach(number -> labelled.addObject()
-                .put("article", number)
-                .put("id", labelling.rows(number).get(0).article().id())
-                .put("title", labelling.title(number))
-                .put("first", beginning(labelling.rows(number)))
-                .put("unsure", unsure(labelling.rows(number))));
+        List<Example> counted = new ArrayList<>();
+        for (int number : labelling.labelled()) {
+            List<Example> rows = labelling.rows(number);
+            rows.stream().filter(Example::counts).forEach(counted::add);
+            // The first story paragraph identifies an article that has no title.
+            Example first = rows.stream()
+                    .filter(row -> row.label().equals(ON_TOPIC))
+                    .findFirst()
+                    .orElse(rows.get(0));
+            long unsure = rows.stream()
+                    .filter(row -> !row.label().isEmpty() && !row.counts())
+                    .count();
+            labelled.addObject()
+                    .put("article", number)
+                    .put("id", first.article().id())
+                    .put("title", labelling.title(number))
+                    .put("first", first.text())
+                    .put("unsure", unsure);
+        }
+        long accepted =
+                counted.stream().filter(row -> row.metadata().accepted()).count();
+        state.put("labels", counted.size()).put("accepted", accepted);
         if (lesson.heldOut().isPresent() && lesson.after().isPresent()) {
             PairedComparison comparison = lesson.heldOut().get();
             Scores.Interval interval =
@@ -333,39 +315,13 @@ public final class LabelApi implements AutoCloseable {
         return state;
     }
 
-    /** Returns the first story paragraph, which identifies an article that has no title. */
-    private static String beginning(List<Example> rows) {
-        return rows.stream()
-                .filter(row -> row.label().equals(ON_TOPIC))
-                .findFirst()
-                .orElse(rows.get(0))
-                .text();
-    }
-
-    private static long unsure(List<Example> rows) {
-        return rows.stream()
-                .filter(row -> !row.label().isEmpty() && row.sure() == Sure.NO)
-                .count();
-    }
-
     /** Returns whether the second model is significantly worse than the first. */
     static boolean isWorse(PairedComparison comparison) {
         return comparison.isClear() && comparison.f1().value() < 0;
     }
 
-    private JsonNode tryIt() throws IOException {
-        try {
-            training.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } catch (ExecutionException e) {
-            throw new IOException("training failed: " + e.getCause(), e);
-        }
-        SiteTraining.Lesson lesson = training.lesson();
-        if (!training.failure().isEmpty()) {
-            throw new IOException("training failed: " + training.failure());
-        }
+    private JsonNode saveModel() throws IOException {
+        SiteTraining.Lesson lesson = training.await();
         ObjectNode answer = JSON.createObjectNode();
         answer.set("state", state());
         List<DecisionChange> changes = training.changes();
@@ -381,11 +337,10 @@ public final class LabelApi implements AutoCloseable {
                     .put("dropped", isDropped(change));
         });
         boolean worse = lesson.heldOut().filter(LabelApi::isWorse).isPresent();
-        answer.put("paragraphs", training.paragraphs())
+        boolean clear = lesson.heldOut().filter(PairedComparison::isClear).isPresent();
+        answer.put("paragraphs", lesson.latest().paragraphs())
                 .put("worse", worse)
-                .put(
-                        "unknown",
-                        lesson.heldOut().filter(PairedComparison::isClear).isEmpty());
+                .put("unknown", !clear);
         if (!worse) {
             output.write(lesson.classifier().model());
             answer.put("model", model.toString()).put("command", command());

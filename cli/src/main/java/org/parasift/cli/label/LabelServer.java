@@ -40,7 +40,7 @@ public final class LabelServer implements AutoCloseable {
             "/label.css", "text/css; charset=utf-8",
             "/label.js", "text/javascript; charset=utf-8");
 
-    private static final int LARGEST_QUESTION = 1 << 20;
+    private static final int MAX_REQUEST_BYTES = 1 << 20;
     private static final int THREADS = 4;
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -57,11 +57,7 @@ public final class LabelServer implements AutoCloseable {
         this.api = api;
         int port = server.getAddress().getPort();
         this.hosts = Set.of("127.0.0.1:" + port, "localhost:" + port);
-        this.threads = Executors.newFixedThreadPool(THREADS, task -> {
-            Thread thread = new Thread(task, "page");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newFixedThreadPool(THREADS, SiteTraining::daemon);
     }
 
     /** Starts the server. Port 0 selects a free port. */
@@ -100,7 +96,6 @@ public final class LabelServer implements AutoCloseable {
         return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    /** An HTTP response. */
     @SuppressWarnings("ArrayRecordComponent") // replies are not compared
     private record Reply(int status, String type, byte[] body) {
         static Reply json(int status, JsonNode node) {
@@ -145,23 +140,23 @@ public final class LabelServer implements AutoCloseable {
         if (!one(headers, "Origin").equals("http://" + host)) {
             return Reply.refused(403, "invalid Origin header");
         }
-        byte[] body = exchange.getRequestBody().readNBytes(LARGEST_QUESTION + 1);
-        if (body.length > LARGEST_QUESTION) {
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_REQUEST_BYTES + 1);
+        if (body.length > MAX_REQUEST_BYTES) {
             return Reply.refused(413, "request too large");
         }
         return answer(path.substring("/api/".length()), one(headers, "Authorization"), body);
     }
 
-    private Reply answer(String question, String authorization, byte[] body) {
+    private Reply answer(String endpoint, String authorization, byte[] body) {
         try {
-            JsonNode asked = JSON.readTree(body);
-            if (question.equals("key")) {
-                return trade(asked.path("token").asText());
+            JsonNode request = JSON.readTree(body);
+            if (endpoint.equals("key")) {
+                return exchangeToken(request.path("token").asText());
             }
             if (!isSame(authorization, "Bearer " + key)) {
                 return Reply.refused(401, "missing or invalid key");
             }
-            JsonNode answer = api.answer(question, asked);
+            JsonNode answer = api.answer(endpoint, request);
             return answer == null ? Reply.refused(404, "unknown endpoint") : Reply.json(200, answer);
         } catch (JsonProcessingException | IllegalArgumentException | IndexOutOfBoundsException e) {
             return Reply.refused(400, "invalid request: " + e.getMessage());
@@ -171,7 +166,7 @@ public final class LabelServer implements AutoCloseable {
     }
 
     /** Exchanges the token for the key, once. */
-    private synchronized Reply trade(String offered) {
+    private synchronized Reply exchangeToken(String offered) {
         if (tokenIsUsed || !isSame(offered, token)) {
             return Reply.refused(401, "this link has already been used");
         }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
@@ -53,12 +54,7 @@ public final class Labelling {
             } else if (!texts(articles.get(known)).equals(texts(unlabelled(source)))) {
                 others++;
             } else if (title(known).isEmpty()) { // older label files have no titles
-                articles.set(
-                        known,
-                        articles.get(known).stream()
-                                .map(row -> row.with(new Example.Metadata(
-                                        source.title, "", row.metadata().accepted())))
-                                .toList());
+                articles.set(known, withTitle(articles.get(known), source.title));
             }
         }
         this.replaced = others;
@@ -70,16 +66,16 @@ public final class Labelling {
     }
 
     private static List<Example> unlabelled(Source source) {
-        return source.article.paragraphs().stream()
-                .map(paragraph -> new Example(
-                        source.article,
-                        paragraph.index(),
-                        "",
-                        "",
-                        Sure.NO,
-                        source.site,
-                        0,
-                        new Example.Metadata(source.title, "")))
+        List<Example> rows = source.article.paragraphs().stream()
+                .map(paragraph -> new Example(source.article, paragraph.index(), "", "", Sure.NO, source.site, 0))
+                .toList();
+        return withTitle(rows, source.title);
+    }
+
+    private static List<Example> withTitle(List<Example> rows, String title) {
+        return rows.stream()
+                .map(row ->
+                        row.with(new Example.Metadata(title, "", row.metadata().accepted())))
                 .toList();
     }
 
@@ -145,12 +141,7 @@ public final class Labelling {
 
     /** Completes an article with the displayed labels, and records whether a model suggested them. */
     synchronized void finish(int article, int paragraph, List<String> shown, boolean suggested) throws IOException {
-        change(
-                article,
-                paragraph,
-                row -> row.label().isEmpty()
-                        ? labelled(row, shown.get(row.paragraph()), "", Sure.YES, suggested)
-                        : row);
+        fill(article, paragraph, row -> row.label().isEmpty(), shown, suggested);
     }
 
     /** Gives every paragraph of an article the same label in one undoable step. Kinds are kept if the label is unchanged. */
@@ -168,12 +159,18 @@ public final class Labelling {
     synchronized void keepStory(int article, int paragraph, List<String> suggestions) throws IOException {
         boolean allSpam =
                 articles.get(article).stream().allMatch(row -> row.label().equals("spam"));
-        change(
+        fill(
                 article,
                 paragraph,
-                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty())
-                        ? labelled(row, suggestions.get(row.paragraph()), "", Sure.YES, true)
-                        : row);
+                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty()),
+                suggestions,
+                true);
+    }
+
+    private void fill(int article, int paragraph, Predicate<Example> which, List<String> labels, boolean accepted)
+            throws IOException {
+        UnaryOperator<Example> accept = row -> labelled(row, labels.get(row.paragraph()), "", Sure.YES, accepted);
+        change(article, paragraph, row -> which.test(row) ? accept.apply(row) : row);
     }
 
     private static Example labelled(Example row, String label, String kind, Sure sure, boolean accepted) {
@@ -202,21 +199,15 @@ public final class Labelling {
 
     /** Returns the completed articles as labelled data, in file order. */
     public synchronized Corpus corpus(String name) throws IOException {
-        List<List<Example>> done = new ArrayList<>();
-        for (String id : file.rows().keySet()) {
-            int article = numbers.getOrDefault(id, -1);
-            if (article >= 0 && isDone(article)) {
-                done.add(articles.get(article));
-            }
-        }
-        return new Corpus(
-                name,
-                name,
-                false,
-                done.stream().map(rows -> rows.get(0).article()).toList(),
-                done.stream().flatMap(List::stream).toList(),
-                file.hash(),
-                0);
+        List<Example> rows = labelled().stream()
+                .filter(this::isDone)
+                .flatMap(article -> rows(article).stream())
+                .toList();
+        List<Article> done = rows.stream()
+                .filter(row -> row.paragraph() == 0)
+                .map(Example::article)
+                .toList();
+        return new Corpus(name, name, false, done, rows, file.hash(), 0);
     }
 
     /** Returns the indexes of the articles that have any label, in file order. */

@@ -1,13 +1,13 @@
 package org.parasift.cli.label;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,17 +49,13 @@ final class SiteTraining implements AutoCloseable {
 
     private final ParagraphClassifier before;
     private final List<Article> articles;
-    private final ExecutorService worker = Executors.newSingleThreadExecutor(task -> {
-        Thread thread = new Thread(task, "adapting the model");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService worker = Executors.newSingleThreadExecutor(SiteTraining::daemon);
     /** Used only by the worker thread. */
     private @Nullable SiteAdapter adapter;
 
     private final Lesson original;
     private final AtomicReference<@Nullable Corpus> next = new AtomicReference<>();
-    private volatile Future<?> last = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private volatile Lesson lesson;
     private volatile String failure = "";
 
@@ -68,21 +64,18 @@ final class SiteTraining implements AutoCloseable {
         this.before = before;
         this.articles = List.copyOf(articles);
         List<Integer> order = LabellingOrder.of(before, this.articles, labelled);
-        this.original = new Lesson(0, before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, 0));
+        int paragraphs =
+                articles.stream().mapToInt(one -> one.paragraphs().size()).sum();
+        this.original =
+                new Lesson(0, before, Optional.empty(), Optional.empty(), order, new LatestEffect(0, 0, paragraphs));
         this.lesson = original;
     }
 
-    /** Returns the number of paragraphs in all articles. */
-    int paragraphs() {
-        return articles.stream().mapToInt(one -> one.paragraphs().size()).sum();
-    }
-
-    /** Returns the latest result. */
     Lesson lesson() {
         return lesson;
     }
 
-    /** Whether labels are being learned. */
+    /** Returns whether labels are being learned. */
     boolean isWorking() {
         return !last.isDone();
     }
@@ -95,7 +88,7 @@ final class SiteTraining implements AutoCloseable {
     /** Schedules an adaptation to these labels. */
     synchronized void teach(Corpus labelled) {
         next.set(labelled);
-        last = worker.submit(this::learnNext);
+        last = CompletableFuture.runAsync(this::learnNext, worker);
     }
 
     private void learnNext() {
@@ -111,9 +104,17 @@ final class SiteTraining implements AutoCloseable {
         }
     }
 
-    /** Waits until all labels are learned. */
-    void await() throws InterruptedException, ExecutionException {
-        last.get();
+    /** Waits until all labels are learned, and returns the result. */
+    Lesson await() throws IOException {
+        try {
+            last.join();
+        } catch (CompletionException e) {
+            throw new IOException("training failed: " + e.getCause(), e);
+        }
+        if (!failure.isEmpty()) {
+            throw new IOException("training failed: " + failure);
+        }
+        return lesson;
     }
 
     private Lesson learn(Corpus labelled) {
@@ -154,6 +155,13 @@ final class SiteTraining implements AutoCloseable {
         return DecisionChange.between(before, lesson.classifier, articles).stream()
                 .filter(DecisionChange::isAboutDropping)
                 .toList();
+    }
+
+    /** Creates a thread that does not keep the program running. */
+    static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "labelling");
+        thread.setDaemon(true);
+        return thread;
     }
 
     @Override

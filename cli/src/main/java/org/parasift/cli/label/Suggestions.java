@@ -24,39 +24,23 @@ final class Suggestions {
     private static final String SPAM = "spam";
     private static final Context CONTEXT = new Context(Suggestions::beginning);
 
-    private final List<Verdict> verdicts;
-    private final boolean offTopic;
-    private final List<Explanation> withoutTopic;
-    private final IntFunction<List<String>> around;
+    private Suggestions() {}
 
-    Suggestions(ParagraphClassifier classifier, Article article) {
-        this.verdicts = classifier.classify(article);
-        this.offTopic = verdicts.stream().anyMatch(verdict -> isDropped(verdict) && verdict.basis() == Basis.SUBJECT);
-        this.withoutTopic = classifier.anyTopic().explain(article);
-        this.around = CONTEXT.of(article);
-    }
-
-    /** Returns whether the topic filter drops the article. */
-    boolean isOffTopic() {
-        return offTopic;
-    }
-
-    /** Returns what the user should know about the whole article, or an empty string. */
-    String notice() {
-        if (offTopic) {
-            return "The topic filter drops this article. If it is relevant, choose “Keep story”, which drops only its boilerplate.";
-        }
-        return verdicts.stream().allMatch(verdict -> verdict.basis() == Basis.UNKNOWN_LANGUAGE)
-                ? "The model cannot find or learn boilerplate in this language."
-                : "";
-    }
-
-    /** Writes a paragraph's suggestion. In an off-topic article, {@code own} has the one that applies if the story is kept. */
-    void describe(int paragraph, ObjectNode to) {
-        Explanation own = withoutTopic.get(paragraph);
-        put(own.verdict(), reason(own), offTopic ? to.putObject("own") : to);
-        if (offTopic) {
-            put(verdicts.get(paragraph), "the article appears to be off-topic", to);
+    /** Adds the suggestions to an article's JSON. In an off-topic article, {@code own} applies if the story is kept. */
+    static void addTo(ObjectNode json, ParagraphClassifier classifier, Article article) {
+        List<Verdict> verdicts = classifier.classify(article);
+        boolean offTopic =
+                verdicts.stream().anyMatch(verdict -> isDropped(verdict) && verdict.basis() == Basis.SUBJECT);
+        boolean unsupported = verdicts.stream().allMatch(verdict -> verdict.basis() == Basis.UNKNOWN_LANGUAGE);
+        json.put("offTopic", offTopic).put("unsupported", unsupported);
+        IntFunction<List<String>> around = CONTEXT.of(article);
+        for (Explanation own : classifier.anyTopic().explain(article)) {
+            int index = own.verdict().paragraph().index();
+            ObjectNode to = (ObjectNode) json.get("paragraphs").get(index);
+            put(own.verdict(), reason(own, around), offTopic ? to.putObject("own") : to);
+            if (offTopic) {
+                put(verdicts.get(index), "the article appears to be off-topic", to);
+            }
         }
     }
 
@@ -73,7 +57,7 @@ final class Suggestions {
     }
 
     /** Names the strongest feature families and, for a dropped paragraph, describes its surroundings. */
-    private String reason(Explanation why) {
+    private static String reason(Explanation why, IntFunction<List<String>> around) {
         boolean drop = isDropped(why.verdict());
         double side = why.label().equals(SPAM) == drop ? 1 : -1;
         String families = why.strongest(why.reasons().size()).stream()

@@ -2,6 +2,11 @@
 // All text is inserted with textContent. The Content-Security-Policy forbids anything else.
 
 const KINDS = ['teaser', 'blurb', 'repeat', 'byline', 'promo', 'furniture', 'off-topic'];
+const NOTICES = {
+  blind: 'Test set: drop boilerplate and off-topic articles yourself. Enter keeps the other paragraphs.',
+  offTopic: 'The topic filter drops this article. If it is relevant, choose “Keep story”, which drops only its boilerplate.',
+  unsupported: 'The model cannot find or learn boilerplate in this language.',
+};
 const KEY = 'parasift-key';
 const by = id => document.getElementById(id);
 
@@ -98,7 +103,7 @@ async function show(next, at = 0) {
   by('place').textContent = [article.site, article.id, article.done ? 'labelled' : ''].filter(Boolean).join(' · ');
   by('title').textContent = article.title;
   by('title').hidden = !article.title;
-  by('notice').textContent = article.blind ? 'Test set: drop boilerplate and off-topic articles yourself. Enter keeps the other paragraphs.' : article.notice;
+  by('notice').textContent = NOTICES[Object.keys(NOTICES).find(state => article[state])] || '';
   by('notice').hidden = !by('notice').textContent;
   by('keep-all').firstChild.data = article.offTopic ? 'Keep story ' : 'Keep all ';
   article.paragraphs.forEach((paragraph, i) => {

@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
-import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.features.FeatureExtractor;
@@ -68,19 +65,8 @@ public final class LabellingOrder {
         // Paragraph labels do not train the topic filter, so its uncertainty is irrelevant.
         order.findDoubt(classifier.anyTopic());
         order.compare();
-        Set<String> trainedOn = trainedOn(classifier.model(), articles);
-        Set<Integer> last = IntStream.range(0, articles.size())
-                .filter(a -> !labelled.contains(a)
-                        && !order.unsupported.contains(a)
-                        && trainedOn.contains(articles.get(a).id()))
-                .boxed()
-                .collect(Collectors.toSet());
-        return order.choose(labelled, last);
-    }
-
-    private static Set<String> trainedOn(Model model, List<Article> articles) {
-        String sketches = model.manifest().get(Evaluation.SKETCHES);
-        return sketches == null ? Set.of() : Set.copyOf(Sketches.parse(sketches).copies(articles));
+        String sketches = classifier.model().manifest().getOrDefault(Evaluation.SKETCHES, "");
+        return order.choose(labelled, Set.copyOf(Sketches.parse(sketches).copies(articles)));
     }
 
     private void findDoubt(ParagraphClassifier classifier) {
@@ -145,7 +131,7 @@ public final class LabellingOrder {
         }
     }
 
-    private List<Integer> choose(Set<Integer> labelled, Set<Integer> last) {
+    private List<Integer> choose(Set<Integer> labelled, Set<String> trainedOn) {
         float[] known = new float[paragraphs.size()];
         List<List<Integer>> own = new ArrayList<>();
         articles.forEach(article -> own.add(new ArrayList<>()));
@@ -153,11 +139,13 @@ public final class LabellingOrder {
             own.get(paragraphs.get(p).article).add(p);
         }
         labelled.forEach(article -> learn(own.get(article), known));
-        List<Integer> open =
-                new ArrayList<>(IntStream.range(0, articles.size()).boxed().toList());
-        open.removeAll(labelled);
-        open.removeAll(last);
-        open.removeAll(unsupported);
+        List<Integer> open = new ArrayList<>();
+        List<Integer> last = new ArrayList<>();
+        for (int a = 0; a < articles.size(); a++) {
+            if (!labelled.contains(a) && !unsupported.contains(a)) {
+                (trainedOn.contains(articles.get(a).id()) ? last : open).add(a);
+            }
+        }
         List<Integer> order = new ArrayList<>();
         double[] gain = new double[articles.size()];
         Arrays.fill(gain, Double.MAX_VALUE);
@@ -176,12 +164,11 @@ public final class LabellingOrder {
             order.add(best);
             open.remove((Integer) best);
         }
-        open.sort(Comparator.comparingDouble((Integer a) -> -gain[a]));
-        order.addAll(open);
         last.forEach(a -> gain[a] = gain(own.get(a), known));
-        last.stream()
-                .sorted(Comparator.comparingDouble((Integer a) -> -gain[a]).thenComparing(a -> a))
-                .forEach(order::add);
+        for (List<Integer> rest : List.of(open, last)) {
+            rest.sort(Comparator.comparingDouble(a -> -gain[a]));
+            order.addAll(rest);
+        }
         unsupported.stream().filter(a -> !labelled.contains(a)).forEach(order::add);
         return order;
     }

@@ -17,7 +17,7 @@ import org.parasift.train.corpus.Corpus;
  */
 public record LatestEffect(int articles, int changed, int paragraphs) {
     /** With fewer labelled articles, stable predictions do not show that learning has finished. */
-    private static final int LEAST = 40;
+    private static final int MIN_ARTICLES = 40;
 
     private static final double SETTLED = 0.002;
 
@@ -35,7 +35,7 @@ public record LatestEffect(int articles, int changed, int paragraphs) {
             SiteAdapter adapter, ParagraphClassifier after, List<Article> site, Corpus labelled, long seed) {
         int paragraphs = site.stream().mapToInt(one -> one.paragraphs().size()).sum();
         List<Article> known = labelled.articles();
-        if (known.size() < LEAST) {
+        if (known.size() < MIN_ARTICLES) {
             return new LatestEffect(0, 0, paragraphs);
         }
         int lately = (known.size() + 3) / 4;

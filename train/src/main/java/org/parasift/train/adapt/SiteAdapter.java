@@ -155,10 +155,8 @@ public final class SiteAdapter {
                 paragraphs++;
                 double spam = verdict.probability(SPAM);
                 sure += spam > CONFIDENT || spam < 1 - CONFIDENT ? 1 : 0;
-                recurring += lines.contains(
-                                LineMemory.lineKey(page, verdict.paragraph().index()))
-                        ? 1
-                        : 0;
+                long line = LineMemory.lineKey(page, verdict.paragraph().index());
+                recurring += lines.contains(line) ? 1 : 0;
             }
         }
         return new Unlabelled(paragraphs, sure, recurring);

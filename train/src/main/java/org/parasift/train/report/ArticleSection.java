@@ -2,34 +2,34 @@ package org.parasift.train.report;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Reason;
 import org.parasift.text.Article;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.report.internal.Html;
 
-/** The articles with the most errors, with each paragraph's probability and decision. */
+/** The articles with the most errors and the most confident errors, with their explanations. */
 record ArticleSection(ReportData report) {
     private static final int CHARS = 1500;
+    private static final int ERROR_CHARS = 400;
+    private static final String NOTHING = "no features";
 
-    View view() {
-        Corpus corpus = report.corpus();
-        List<View> items = new ArrayList<>();
-        Map<String, Set<Integer>> unscored = corpus.examples().stream()
-                .filter(row -> !row.counts())
-                .collect(Collectors.groupingBy(
-                        row -> row.article().id(), Collectors.mapping(Example::paragraph, Collectors.toSet())));
-        for (List<Prediction> own : report.findings().articles()) {
-            items.add(article(
-                    own, unscored.getOrDefault(own.get(0).example().article().id(), Set.of())));
-        }
+    View articles() {
+        Map<String, List<Example>> unsure = Example.byArticle(
+                report.corpus().examples().stream().filter(row -> !row.counts()).toList());
+        List<View> items = report.findings().articles().stream()
+                .map(own -> article(own, unsure))
+                .toList();
         return View.of("items", items)
                 .and("shown", items.size())
                 .and("total", Figures.count(report.articles(), report.noun()))
@@ -41,10 +41,12 @@ record ArticleSection(ReportData report) {
         return report.labels().contains(report.model().policy().dropLabel());
     }
 
-    private View article(List<Prediction> own, Set<Integer> unscored) {
+    private View article(List<Prediction> own, Map<String, List<Example>> unsure) {
         Article article = own.get(0).example().article();
         Map<Integer, Prediction> rows = new HashMap<>();
         own.forEach(row -> rows.put(row.example().paragraph(), row));
+        Set<Integer> unscored = new HashSet<>();
+        unsure.getOrDefault(article.id(), List.of()).forEach(row -> unscored.add(row.paragraph()));
         List<View> paragraphs = new ArrayList<>();
         for (int p = 0; p < article.paragraphs().size(); p++) {
             Prediction row = rows.get(p);
@@ -63,7 +65,6 @@ record ArticleSection(ReportData report) {
         Example example = row.example();
         DecisionPolicy policy = report.model().policy();
         boolean decides = decides();
-        boolean wrong = row.isWrong();
         double probability = decides
                 ? row.probabilities().get(report.labels().indexOf(policy.dropLabel()))
                 : report.findings().confidence(row);
@@ -72,18 +73,57 @@ record ArticleSection(ReportData report) {
         String shown = Figures.probability(probability);
         String about = (decides ? decision + ", P(" + policy.dropLabel() + ") " : row.label() + " ")
                 + shown
-                + "; actual: " + ErrorSection.truth(example) + ". ";
+                + "; actual: " + actual(example) + ". ";
         return View.of("style", style)
-                .and("wrong", wrong)
+                .and("wrong", row.isWrong())
                 .and("code", decides ? decision.name().substring(0, 1) : "")
                 .and("probability", shown)
-                .and("actual", ErrorSection.truth(example))
-                .and(
-                        "reasons",
-                        about
-                                + report.findings()
-                                        .why(example)
-                                        .map(ErrorSection::reasons)
-                                        .orElse(""));
+                .and("actual", actual(example))
+                .and("reasons", about + reasons(example));
+    }
+
+    View errors() {
+        List<View> worst = report.findings().worst().stream().map(this::error).toList();
+        return View.of("worst", worst)
+                .and("any", !worst.isEmpty())
+                .and("few", worst.size() <= 5)
+                .and("shown", worst.size())
+                .and("total", Figures.count(Findings.errors(report.predictions()), "error"));
+    }
+
+    private View error(Prediction row) {
+        Example example = row.example();
+        return View.of("id", example.article().id())
+                .and("paragraph", example.article().paragraphs().size() == 1 ? "" : "" + example.paragraph())
+                .and("site", example.site())
+                .and("actual", actual(example))
+                .and("predicted", row.label())
+                .and("probability", Figures.probability(report.findings().confidence(row)))
+                .and("text", Html.cut(example.text(), ERROR_CHARS))
+                .and("reasons", reasons(example));
+    }
+
+    /** Returns the actual label and its kind, if any. */
+    private static String actual(Example example) {
+        return example.label() + (example.kind().isEmpty() ? "" : " (" + example.kind() + ")");
+    }
+
+    /** Lists the features for and against the label, strongest first. */
+    private String reasons(Example example) {
+        Explanation why = report.findings().why(example).orElse(null);
+        if (why == null) {
+            return "";
+        }
+        String against = reasons(why, reason -> reason.contribution() < 0);
+        return "For " + why.label() + ": " + reasons(why, reason -> reason.contribution() >= 0) + "."
+                + (against.equals(NOTHING) ? "" : " Against: " + against + ".");
+    }
+
+    private static String reasons(Explanation why, Predicate<Reason> which) {
+        String words = why.reasons().stream()
+                .filter(which)
+                .map(reason -> Wording.of(reason).replace("\n", "␊"))
+                .collect(Collectors.joining("; "));
+        return words.isEmpty() ? NOTHING : words;
     }
 }

@@ -8,25 +8,22 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.train.eval.Chances;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 
 /** The curves, the results per kind and site, and the learning curve. */
 record ChartSections(ReportData report) {
     private static final int SITES = 25;
-    private static final long SEED = 1;
 
     View curves() {
         Chances chances = Chances.of(report.labels(), report.predictions());
-        Evaluation evaluation = report.evaluation();
-        Scores scores = evaluation.scores();
+        Scores scores = report.evaluation().scores();
+        String averagePrecision =
+                Figures.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision");
         return View.of(
                         "precisionRecall",
-                        Charts.precisionRecall(chances, report.model().policy(), evaluation, SEED))
-                .and(
-                        "averagePrecision",
-                        Figures.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision"))
+                        Charts.precisionRecall(chances, report.model().policy(), report.evaluation()))
+                .and("averagePrecision", averagePrecision)
                 .and("reliability", Charts.reliability(chances))
                 .and("brier", Figures.score(scores.brier()))
                 .and("ece", Figures.score(scores.ece()))

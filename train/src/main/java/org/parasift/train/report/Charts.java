@@ -15,6 +15,7 @@ import org.parasift.train.report.internal.Plot;
 /** Draws the charts of the training report. */
 final class Charts {
     private static final int BARS = 20;
+    private static final long SEED = 1;
 
     /** The confidence of each bound of a two-sided 95% interval. */
     private static final double ONE_SIDED = 0.975;
@@ -22,10 +23,10 @@ final class Charts {
     private Charts() {}
 
     /** Draws the precision-recall curve with its band, the drop threshold and the baselines. */
-    static String precisionRecall(Chances chances, DecisionPolicy policy, Evaluation evaluation, long seed) {
+    static String precisionRecall(Chances chances, DecisionPolicy policy, Evaluation evaluation) {
         Plot plot = new Plot("Precision against recall", Plot.Axis.share("recall"), Plot.Axis.share("precision"));
         List<double[]> band = new ArrayList<>();
-        List<Chances.Band> edges = chances.band(seed);
+        List<Chances.Band> edges = chances.band(SEED);
         edges.forEach(edge -> band.add(new double[] {edge.recall(), edge.high()}));
         for (int i = edges.size() - 1; i >= 0; i--) {
             band.add(new double[] {edges.get(i).recall(), edges.get(i).low()});
@@ -42,7 +43,7 @@ final class Charts {
         plot.line("curve", curve);
         if (chances.ofSpam()) {
             Scores.PerLabel own = evaluation.scores().label(ReportData.SPAM);
-            plot.named("model", own.recall(), own.precision(), "drop from " + Figures.threshold(policy.drop()));
+            plot.named("model", own.recall(), own.precision(), "drop from " + policy.drop());
             evaluation.baselines().forEach((name, scores) -> {
                 Scores.PerLabel spam = scores.label(ReportData.SPAM);
                 plot.named("rule", spam.recall(), spam.precision(), name);
@@ -58,20 +59,13 @@ final class Charts {
                 Plot.Axis.share("predicted probability"),
                 Plot.Axis.share("observed frequency"));
         plot.line("chance", List.of(new double[] {0, 0}, new double[] {1, 1}));
-        for (Chances.Bin bin : chances.reliability()) {
-            plot.whisker(
-                    "whisker",
-                    bin.mean(),
-                    Binomial.lowerBound(bin.hits(), bin.rows(), ONE_SIDED),
-                    Binomial.upperBound(bin.hits(), bin.rows(), ONE_SIDED));
+        List<Chances.Bin> bins = chances.reliability();
+        for (Chances.Bin bin : bins) {
+            double low = Binomial.lowerBound(bin.hits(), bin.rows(), ONE_SIDED);
+            plot.whisker("whisker", bin.mean(), low, Binomial.upperBound(bin.hits(), bin.rows(), ONE_SIDED));
         }
-        long most = chances.reliability().stream()
-                .mapToLong(Chances.Bin::rows)
-                .max()
-                .orElse(1);
-        chances.reliability()
-                .forEach(bin ->
-                        plot.dot("model", bin.mean(), bin.share(), 2.5 + 3.5 * Math.sqrt((double) bin.rows() / most)));
+        double max = bins.stream().mapToLong(Chances.Bin::rows).max().orElse(1);
+        bins.forEach(bin -> plot.dot("model", bin.mean(), bin.share(), 2.5 + 3.5 * Math.sqrt(bin.rows() / max)));
         return plot.svg();
     }
 
@@ -80,8 +74,8 @@ final class Charts {
         long[][] counts = chances.histogram(BARS);
         List<Double> ticks = new ArrayList<>(List.of(0.0));
         List<String> labels = new ArrayList<>(List.of("0"));
-        long highest = roundedUp(Math.max(
-                1, Arrays.stream(counts).flatMapToLong(Arrays::stream).max().orElse(1)));
+        long highest =
+                roundedUp(Arrays.stream(counts).flatMapToLong(Arrays::stream).reduce(1, Math::max));
         double top = Math.sqrt((double) highest);
         double apart = 0;
         for (long unit = 1; unit <= highest; unit *= 10) {
@@ -117,12 +111,8 @@ final class Charts {
         while (count > 100 * unit) {
             unit *= 10;
         }
-        for (long step : new long[] {1, 2}) {
-            if (count <= step * unit) {
-                return step * unit;
-            }
-        }
-        return (count + 5 * unit - 1) / (5 * unit) * (5 * unit);
+        long step = count <= 2 * unit ? unit : 5 * unit;
+        return Math.max(1, (count + step - 1) / step) * step;
     }
 
     /** Draws the learning curve. */

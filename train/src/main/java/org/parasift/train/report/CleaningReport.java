@@ -35,12 +35,10 @@ public final class CleaningReport {
     private final Map<String, Long> reasons = new HashMap<>();
     private final Map<String, Long> lines = new HashMap<>();
     private final Map<Outcome, Long> outcomes = new EnumMap<>(Outcome.class);
-    private final List<Excerpt> shortened = new ArrayList<>();
-    private final List<Excerpt> emptied = new ArrayList<>();
+    private final Ranking shortened = new Ranking(ARTICLES);
+    private final Ranking emptied = new Ranking(ARTICLES);
     private long undercount;
     private long failed;
-
-    private record Excerpt(long lostChars, View view) {}
 
     private static final class Totals {
         long articles;
@@ -100,19 +98,14 @@ public final class CleaningReport {
         outcomes.merge(article.outcome(), 1L, Long::sum);
 
         // Emptied articles are ranked separately, or they would crowd out all others.
-        List<Excerpt> ranking =
-                article.outcome() == Outcome.EMPTIED || article.outcome() == Outcome.ERROR_PAGE ? emptied : shortened;
-        int rank = (int) ranking.stream()
-                .filter(other -> other.lostChars >= own.lostChars)
-                .count();
-        if (own.removed > 0 && rank < ARTICLES) {
-            View view = excerpt(article)
+        boolean empty = article.outcome() == Outcome.EMPTIED || article.outcome() == Outcome.ERROR_PAGE;
+        if (own.removed > 0) {
+            Ranking ranking = empty ? emptied : shortened;
+            ranking.add((double) own.lostChars, () -> excerpt(article)
                     .and("id", Html.cut(reported.id(), CHARS))
                     .and("site", Html.cut(name, CHARS))
                     .and("lost", Figures.count(own.lostChars, "character"))
-                    .and("fraction", own.fraction());
-            ranking.add(rank, new Excerpt(own.lostChars, view));
-            ranking.subList(Math.min(ARTICLES, ranking.size()), ranking.size()).clear();
+                    .and("fraction", own.fraction()));
         }
     }
 
@@ -150,22 +143,19 @@ public final class CleaningReport {
         List<View> frequent = top(lines, count -> count).stream()
                 .map(line -> View.of("text", line.getKey()).and("count", Figures.count(line.getValue())))
                 .toList();
+        View longest = emptied.view("Longest articles removed entirely as boilerplate");
         return View.of("total", Figures.count(totals.articles, "article"))
-                .and("offTopic", totals.offTopic == 0 ? "" : Figures.count(totals.offTopic))
+                .unlessZero("offTopic", totals.offTopic)
                 .and("removed", Figures.count(totals.removed))
                 .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
                 .and("fraction", totals.fraction())
-                .and("failed", failed == 0 ? "" : Figures.count(failed, "record"))
+                .unlessZero("failed", failed, "record")
                 .and("outcomes", View.table(List.of("outcome", "articles"), outcomeRows))
                 .and("bars", reasonBars())
                 .and("sites", siteTable())
                 .and("lines", frequent)
-                .and("undercount", undercount == 0 ? "" : Figures.count(undercount))
-                .and(
-                        "groups",
-                        List.of(
-                                group("Articles with the most boilerplate", shortened),
-                                group("Longest articles removed entirely as boilerplate", emptied)));
+                .unlessZero("undercount", undercount)
+                .and("groups", List.of(shortened.view("Articles with the most boilerplate"), longest));
     }
 
     private static String tracked(Map<String, ?> counts, String name) {
@@ -193,8 +183,7 @@ public final class CleaningReport {
                 .mapToObj(p -> View.of("text", Html.cut(article.original().text(p), CHARS))
                         .and("reason", Html.cut(removed.getOrDefault(p, ""), CHARS)))
                 .toList();
-        return View.of("paragraphs", shown)
-                .and("omitted", shown.size() == count ? "" : Figures.count(count - shown.size(), "other paragraph"));
+        return View.of("paragraphs", shown).unlessZero("omitted", count - shown.size(), "other paragraph");
     }
 
     private List<View> reasonBars() {
@@ -232,11 +221,6 @@ public final class CleaningReport {
                 .sorted(largest.thenComparing(Map.Entry::getKey))
                 .limit(ROWS)
                 .toList();
-    }
-
-    private static View group(String heading, List<Excerpt> articles) {
-        return View.of("heading", heading)
-                .and("articles", articles.stream().map(Excerpt::view).toList());
     }
 
     private static String describe(Outcome outcome) {

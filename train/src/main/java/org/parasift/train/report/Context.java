@@ -5,6 +5,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
@@ -67,7 +68,11 @@ public final class Context {
 
     private List<String> facts(Article article, int paragraph, float[] row) {
         List<String> facts = new ArrayList<>();
-        repeats(facts, article, paragraph, row);
+        int last = article.paragraphs().size();
+        repeats(row, "before", "repeats ", "appears in ")
+                .ifPresent(how -> facts.add(how + mostSimilar(article, paragraph, 0, paragraph)));
+        repeats(row, "after", "is repeated by ", "appears again in ")
+                .ifPresent(how -> facts.add(how + mostSimilar(article, paragraph, paragraph + 1, last)));
         boolean before = is(row, "neighbours:before-headline");
         boolean after = is(row, "neighbours:after-headline");
         if (before && after) {
@@ -88,20 +93,13 @@ public final class Context {
         return facts;
     }
 
-    private void repeats(List<String> facts, Article article, int paragraph, float[] row) {
-        if (is(row, "repetition:equal-before")) {
-            facts.add("repeats " + mostSimilar(article, paragraph, 0, paragraph));
-        } else if (value(row, "repetition:runs-before") >= MIN_OVERLAP) {
-            facts.add(percent(value(row, "repetition:runs-before")) + " of it appears in "
-                    + mostSimilar(article, paragraph, 0, paragraph));
-        }
-        int last = article.paragraphs().size();
-        if (is(row, "repetition:equal-after")) {
-            facts.add("is repeated by " + mostSimilar(article, paragraph, paragraph + 1, last));
-        } else if (value(row, "repetition:runs-after") >= MIN_OVERLAP) {
-            facts.add(percent(value(row, "repetition:runs-after")) + " of it appears again in "
-                    + mostSimilar(article, paragraph, paragraph + 1, last));
-        }
+    /** Describes a whole or partial repetition on one side of the paragraph. */
+    private Optional<String> repeats(float[] row, String side, String whole, String part) {
+        float overlap = value(row, "repetition:runs-" + side);
+        String how = Math.round(100 * overlap) + "% of it " + part;
+        return is(row, "repetition:equal-" + side)
+                ? Optional.of(whole)
+                : Optional.of(how).filter(any -> overlap >= MIN_OVERLAP);
     }
 
     /** Names the first of the most similar paragraphs between {@code from} and {@code to} (exclusive). */
@@ -124,10 +122,6 @@ public final class Context {
 
     private static Set<String> words(String text) {
         return new HashSet<>(List.of(text.toLowerCase(Locale.ROOT).split("[^\\p{L}]+", -1)));
-    }
-
-    private static String percent(float share) {
-        return Math.round(100 * share) + "%";
     }
 
     private boolean is(float[] row, String column) {

@@ -20,7 +20,9 @@ record DataSections(ReportData report) {
     View data() {
         Corpus corpus = report.corpus();
         int all = report.predictions().size();
-        int left = corpus.examples().size() - corpus.counted().size();
+        // Articles whose rows are all unsure are counted so that the totals add up.
+        int unsureArticles =
+                corpus.articles().size() - Example.byArticle(corpus.counted()).size();
         List<String> leaked = report.evaluation().onTrainingData()
                 ? List.of()
                 : report.evaluation().leaked();
@@ -32,19 +34,12 @@ record DataSections(ReportData report) {
             shares.add(View.bar(label, share, Figures.count(count) + " (" + Figures.percent(share) + ")"));
         });
         return View.of("bars", shares)
-                .and("unsure", left > 0 ? Figures.count(left) : "")
-                .and("unsureArticles", unsure())
+                .unlessZero(
+                        "unsure", corpus.examples().size() - corpus.counted().size())
+                .unlessZero("unsureArticles", corpus.plain() ? 0 : unsureArticles, "further article")
                 .and("split", report.split().map(DataSections::split))
                 .and("leaked", String.join(", ", Figures.first(SHOWN, leaked)))
                 .and("decisions", report.ofSpam() ? decisions() : false);
-    }
-
-    /** Counts the articles whose rows are all unsure, so that the totals add up. */
-    private String unsure() {
-        Corpus corpus = report.corpus();
-        int none =
-                corpus.articles().size() - Example.byArticle(corpus.counted()).size();
-        return none == 0 || corpus.plain() ? "" : Figures.count(none, "further article");
     }
 
     private static View split(Split split) {

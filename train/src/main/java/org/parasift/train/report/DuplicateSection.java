@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.text.Article;
-import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.report.internal.Html;
@@ -18,10 +17,10 @@ record DuplicateSection(ReportData report) {
     private static final int CHARS = 160;
 
     View view() {
-        Corpus corpus = report.corpus();
-        List<List<Article>> clusters = Split.nearDuplicates(corpus);
+        List<Example> counted = report.corpus().counted();
+        List<List<Article>> clusters = Split.nearDuplicates(report.corpus());
         int inside = clusters.stream().mapToInt(List::size).sum();
-        List<List<Example>> found = corpus.counted().stream()
+        List<List<Example>> found = counted.stream()
                 .collect(Collectors.groupingBy(Example::text, LinkedHashMap::new, Collectors.toList()))
                 .values()
                 .stream()
@@ -34,11 +33,8 @@ record DuplicateSection(ReportData report) {
         long copies = report.split().map(DuplicateSection::copies).orElse(0L);
         return View.of("clustered", inside == 0 ? "" : clustered)
                 .and("clusters", Figures.first(CLUSTERS, names))
-                .and(
-                        "copies",
-                        Figures.count(copies) + " of "
-                                + Figures.count(corpus.counted().size()))
-                .and("conflictCount", found.isEmpty() ? "" : Figures.count(found.size()))
+                .and("copies", Figures.count(copies) + " of " + Figures.count(counted.size()))
+                .unlessZero("conflictCount", found.size())
                 .and("conflicts", Figures.first(CONTRADICTIONS, conflicts));
     }
 

@@ -31,15 +31,13 @@ record FeatureSection(ReportData report) {
                             .thenComparing(this::name))
                     .limit(STRONGEST)
                     .toList();
-            List<View> shares = new ArrayList<>();
+            List<View> bars = new ArrayList<>();
             for (int row : rows) {
                 double weight = model.weight(row, label);
-                shares.add(View.bar(
-                        Wording.ofFeature(name(row)),
-                        weight / model.weight(rows.get(0), label),
-                        Figures.signed(weight)));
+                double fraction = weight / model.weight(rows.get(0), label);
+                bars.add(View.bar(Wording.ofFeature(name(row)), fraction, Figures.signed(weight)));
             }
-            labels.add(View.of("label", given).and("bars", shares));
+            labels.add(View.of("label", given).and("bars", bars));
         }
         return View.of("linear", true).and("labels", labels);
     }
@@ -50,17 +48,14 @@ record FeatureSection(ReportData report) {
 
     private View influences() {
         List<Findings.Influence> strongest = report.findings().influences(STRONGEST);
-        List<View> shares = new ArrayList<>();
+        List<View> bars = new ArrayList<>();
+        List<String> labels = report.labels();
         for (Findings.Influence column : strongest) {
-            shares.add(View.bar(
-                    Wording.ofFeature(column.column()),
-                    column.size() / strongest.get(0).size(),
-                    Figures.score(column.size())
-                            + (report.labels().size() == 2
-                                    ? ", for " + report.labels().get(1) + " in " + Figures.percent(column.positive())
-                                    : "")));
+            String side =
+                    labels.size() == 2 ? ", for " + labels.get(1) + " in " + Figures.percent(column.positive()) : "";
+            double fraction = column.size() / strongest.get(0).size();
+            bars.add(View.bar(Wording.ofFeature(column.column()), fraction, Figures.score(column.size()) + side));
         }
-        return View.of("bars", shares)
-                .and("sample", report.rows(report.findings().sampled()));
+        return View.of("bars", bars).and("sample", report.rows(report.findings().sampled()));
     }
 }

@@ -21,14 +21,12 @@ final class Figures {
         if (value > 0.999) {
             return ">0.999";
         }
-        return value < 0.01 || value > 0.99
-                ? String.format(Locale.ROOT, "%.3f", value)
-                : String.format(Locale.ROOT, "%.2f", value);
+        return String.format(Locale.ROOT, value < 0.01 || value > 0.99 ? "%.3f" : "%.2f", value);
     }
 
-    /** Formats a threshold with all its digits. */
-    static String threshold(double value) {
-        return Double.toString(value);
+    /** Formats the change of a count with its sign. */
+    static String change(long change) {
+        return (change < 0 ? "−" : "+") + count(Math.abs(change));
     }
 
     /** Formats a fraction as a percentage with one decimal. */

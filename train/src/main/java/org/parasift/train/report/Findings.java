@@ -1,21 +1,20 @@
 package org.parasift.train.report;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Prediction;
 
@@ -62,36 +61,31 @@ public final class Findings {
      */
     public void add(Optional<Model> model, List<Prediction> fold) {
         fold.forEach(prediction -> predictions.put(prediction.example(), prediction));
-        model.map(ParagraphClassifier::of).ifPresent(classifier -> {
-            Set<Example> wanted = new LinkedHashSet<>();
-            List<Prediction> decided = fold.stream()
-                    .map(row -> row.decided(
-                            classifier.model().labels(), classifier.model().policy()))
-                    .toList();
-            worst(decided).forEach(prediction -> wanted.add(prediction.example()));
-            articles(decided).forEach(own -> own.forEach(prediction -> wanted.add(prediction.example())));
-            Example.byArticle(List.copyOf(wanted))
-                    .values()
-                    .forEach(rows -> explain(
-                            rows.get(0).configure(classifier), rows.get(0).article(), rows));
-            if (classifier.model().trees().isPresent()) {
-                int step = Math.max(1, fold.size() / SAMPLE);
-                for (int i = 0; i < fold.size(); i += step) {
-                    Example row = fold.get(i).example();
-                    addInfluences(row.configure(classifier).explain(row.article(), row.paragraph()));
-                }
-            }
-        });
+        model.ifPresent(scorer -> explain(scorer, fold));
     }
 
-    /** Explains rows of one article, analysing it once. */
-    private void explain(ParagraphClassifier classifier, Article article, List<Example> rows) {
-        List<Explanation> all = rows.size() > 1 ? classifier.explain(article) : List.of();
-        for (Example row : rows) {
-            Explanation why = all.isEmpty() ? classifier.explain(article, row.paragraph()) : all.get(row.paragraph());
-            reasons.put(
-                    row,
-                    new Explanation(why.verdict(), why.label(), why.output(), why.score(), why.strongest(REASONS)));
+    private void explain(Model model, List<Prediction> fold) {
+        ParagraphClassifier classifier = ParagraphClassifier.of(model);
+        List<Prediction> decided = fold.stream()
+                .map(row -> row.decided(model.labels(), model.policy()))
+                .toList();
+        List<Example> wanted = Stream.concat(
+                        worst(decided).stream(), articles(decided).stream().flatMap(List::stream))
+                .map(Prediction::example)
+                .toList();
+        for (List<Example> rows : Example.byArticle(wanted).values()) {
+            List<Explanation> all =
+                    rows.get(0).configure(classifier).explain(rows.get(0).article());
+            for (Example row : rows) {
+                Explanation why = all.get(row.paragraph());
+                reasons.put(
+                        row,
+                        new Explanation(why.verdict(), why.label(), why.output(), why.score(), why.strongest(REASONS)));
+            }
+        }
+        for (int i = 0; model.trees().isPresent() && i < fold.size(); i += Math.max(1, fold.size() / SAMPLE)) {
+            Example row = fold.get(i).example();
+            addInfluences(row.configure(classifier).explain(row.article(), row.paragraph()));
         }
     }
 
@@ -99,21 +93,20 @@ public final class Findings {
         sampled++;
         for (Reason reason : why.reasons()) {
             if (!reason.feature().equals("bias")) {
+                double contribution = reason.contribution();
+                Influence one = new Influence(reason.feature(), Math.abs(contribution), contribution > 0 ? 1 : 0);
                 influences.merge(
-                        reason.feature(),
-                        new Influence(
-                                reason.feature(), Math.abs(reason.contribution()), reason.contribution() > 0 ? 1 : 0),
-                        (sum, one) -> new Influence(sum.column, sum.size + one.size, sum.positive + one.positive));
+                        one.column, one, (a, b) -> new Influence(a.column, a.size + b.size, a.positive + b.positive));
             }
         }
     }
 
     /** Returns the most important features of a tree model, or nothing for other models. */
-    List<Influence> influences(int most) {
+    List<Influence> influences(int limit) {
         return influences.values().stream()
                 .map(sum -> new Influence(sum.column, sum.size / sampled, sum.positive / sampled))
                 .sorted(Comparator.comparingDouble((Influence mean) -> -mean.size))
-                .limit(most)
+                .limit(limit)
                 .toList();
     }
 
@@ -159,13 +152,7 @@ public final class Findings {
     /** Returns the probability of the predicted label, or the highest one before a policy is applied. */
     double confidence(Prediction row) {
         int given = labels.indexOf(row.label());
-        if (given >= 0) {
-            return row.probabilities().get(given);
-        }
-        return row.probabilities().stream()
-                .mapToDouble(Double::doubleValue)
-                .max()
-                .orElse(0);
+        return given >= 0 ? row.probabilities().get(given) : Collections.max(row.probabilities());
     }
 
     /** Counts the misclassified rows. */

@@ -2,8 +2,9 @@ package org.parasift.train.report;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
@@ -72,17 +73,9 @@ public record Report(
 
     /** Returns a copy that also compares the candidate models. */
     public Report withSelection(ModelSelection candidates) {
+        Optional<ModelSelection> compared = Optional.of(candidates);
         return new Report(
-                corpus,
-                split,
-                evaluation,
-                predictions,
-                model,
-                findings,
-                learning,
-                warnings,
-                command,
-                Optional.of(candidates));
+                corpus, split, evaluation, predictions, model, findings, learning, warnings, command, compared);
     }
 
     /** Writes the page atomically. */
@@ -94,22 +87,16 @@ public record Report(
         DataSections data = new DataSections(this);
         ChartSections charts = new ChartSections(this);
         DecisionPolicy policy = model.policy();
+        String articles = corpus.plain() ? "" : " of " + Figures.count(articles(), "article");
         View view = View.of("noun", noun())
                 .and("plain", corpus.plain())
                 .and("spam", ofSpam())
                 .and("heldOut", split.isPresent())
-                .and(
-                        "scored",
-                        rows(predictions.size())
-                                + (corpus.plain() ? "" : " of " + Figures.count(articles(), "article")))
-                .and("drop", Figures.threshold(policy.drop()))
-                .and("review", policy.review() < policy.drop() ? Figures.threshold(policy.review()) : "")
-                .and(
-                        "summary",
-                        new SummarySection(this)
-                                .view()
-                                .and("warnings", warnings)
-                                .and("suggestions", corpus.suggestionWarning()))
+                .and("scored", rows(predictions.size()) + articles)
+                .and("drop", policy.drop())
+                .and("review", policy.review() < policy.drop() ? policy.review() : "")
+                .and("summary", new SummarySection(this).view().and("warnings", warnings))
+                .and("suggestions", corpus.suggestionWarning())
                 .and("selection", selection.map(of -> new SelectionSection(of, model).view()))
                 .and("data", data.data())
                 .and("confusion", data.confusion())
@@ -119,8 +106,8 @@ public record Report(
                 .and("learning", learning.map(ChartSections::learning))
                 .and("features", new FeatureSection(this).view())
                 .and("duplicates", new DuplicateSection(this).view())
-                .and("errors", new ErrorSection(this).view())
-                .and("articles", new ArticleSection(this).view())
+                .and("errors", new ArticleSection(this).errors())
+                .and("articles", new ArticleSection(this).articles())
                 .and("command", command)
                 .and("provenance", provenance());
         String name = corpus.name().replaceFirst("^/.*/(?=.)", ""); // reports get shared, so hide local folders
@@ -128,17 +115,16 @@ public record Report(
     }
 
     private List<View> provenance() {
-        List<List<String>> rows = new ArrayList<>();
-        corpus.hashes().forEach((file, hash) -> rows.add(List.of("SHA-256 of " + file, hash)));
+        Map<String, String> rows = new LinkedHashMap<>();
+        corpus.hashes().forEach((file, hash) -> rows.put("SHA-256 of " + file, hash));
         model.manifest().forEach((key, value) -> {
             // The sketches of training articles are not human-readable.
-            if (!key.equals(Evaluation.SKETCHES)
-                    && rows.stream().noneMatch(row -> row.get(1).equals(value) && value.length() == 64)) {
-                rows.add(List.of(split.isPresent() ? key : "model: " + key, value));
+            if (!key.equals(Evaluation.SKETCHES) && !(value.length() == 64 && rows.containsValue(value))) {
+                rows.put(split.isPresent() ? key : "model: " + key, value);
             }
         });
-        return rows.stream()
-                .map(row -> View.of("name", row.get(0)).and("value", Html.cut(row.get(1), VALUE_CHARS)))
+        return rows.entrySet().stream()
+                .map(row -> View.of("name", row.getKey()).and("value", Html.cut(row.getValue(), VALUE_CHARS)))
                 .toList();
     }
 }

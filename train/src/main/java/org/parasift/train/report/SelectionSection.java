@@ -31,16 +31,14 @@ record SelectionSection(ModelSelection selection, Model model) {
         if (selection.candidates().stream().map(scores).allMatch(Optional::isEmpty)) {
             return Optional.empty();
         }
-        List<List<String>> rows = selection.candidates().stream()
-                .map(candidate -> List.of(
-                        candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
-                        scores.apply(candidate)
-                                .map(of -> Figures.score(of.f1()))
-                                .orElse("–"),
-                        scores.apply(candidate)
-                                .map(of -> Figures.percent(of.kept()))
-                                .orElse("–")))
-                .toList();
+        List<List<String>> rows = new ArrayList<>();
+        for (Candidate candidate : selection.candidates()) {
+            Optional<Decisions> own = scores.apply(candidate);
+            rows.add(List.of(
+                    candidate.name() + (candidate.chosen() ? " (chosen)" : ""),
+                    own.map(of -> Figures.score(of.f1())).orElse("–"),
+                    own.map(of -> Figures.percent(of.kept())).orElse("–")));
+        }
         return Optional.of(View.table(List.of(heading, "spam F1", "on-topic recall"), rows));
     }
 }

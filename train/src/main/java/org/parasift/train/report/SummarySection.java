@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.ToDoubleFunction;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -23,13 +22,11 @@ record SummarySection(ReportData report) {
 
     View view() {
         Scores scores = report.evaluation().scores();
-        View view = report.ofSpam()
-                ? baseline(of -> of.label(ReportData.SPAM).f1())
-                        .and(
-                                "recall",
-                                Figures.percent(scores.label(ReportData.SPAM).recall()))
-                        .and("lost", Figures.percent(1 - scores.kept()))
-                : baseline(Scores::accuracy);
+        View view = baseline();
+        if (report.ofSpam()) {
+            view.and("recall", Figures.percent(scores.label(ReportData.SPAM).recall()))
+                    .and("lost", Figures.percent(1 - scores.kept()));
+        }
         return view.and("tiles", tiles(scores))
                 .and("chart", chart().html())
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
@@ -51,6 +48,10 @@ record SummarySection(ReportData report) {
                 tile("Other text kept", Figures.percent(scores.kept())));
     }
 
+    private double metric(Scores scores) {
+        return report.ofSpam() ? scores.label(ReportData.SPAM).f1() : scores.accuracy();
+    }
+
     private static View tile(String name, String value) {
         return View.of("name", name).and("value", value);
     }
@@ -64,7 +65,7 @@ record SummarySection(ReportData report) {
     }
 
     private BarChart.Bar bar(String name, Scores scores, boolean highlighted) {
-        double value = report.ofSpam() ? scores.label(ReportData.SPAM).f1() : scores.accuracy();
+        double value = metric(scores);
         Scores.Interval interval =
                 scores.intervals().getOrDefault(report.ofSpam() ? "f1 spam" : "accuracy", Scores.Interval.UNKNOWN);
         double low = interval.isKnown() ? interval.low() : value;
@@ -90,12 +91,12 @@ record SummarySection(ReportData report) {
         return !files().isEmpty() || report.evaluation().onTrainingData();
     }
 
-    private View baseline(ToDoubleFunction<Scores> figure) {
-        double own = figure.applyAsDouble(report.evaluation().scores());
+    private View baseline() {
+        double own = metric(report.evaluation().scores());
         Map.Entry<String, Scores> best = report.evaluation().baselines().entrySet().stream()
-                .max(Comparator.comparingDouble(entry -> figure.applyAsDouble(entry.getValue())))
+                .max(Comparator.comparingDouble(entry -> metric(entry.getValue())))
                 .orElseThrow();
-        double other = figure.applyAsDouble(best.getValue());
+        double other = metric(best.getValue());
         View view = View.of("score", Figures.score(own))
                 .and("baseline", best.getKey())
                 .and("baselineScore", Figures.score(other));

@@ -5,11 +5,8 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.parasift.classify.CleanedArticle;
@@ -26,8 +23,6 @@ final class TopicSection {
     /** The alternative thresholds, as bin boundaries. */
     private static final List<Integer> THRESHOLDS = List.of(1, 2, 5, 10, 20, 30, 50, 70, 90);
 
-    private static final int MAX_DROPPED = 1000;
-    private static final int MAX_REVIEW = 500;
     private static final int MAX_TITLE = 160;
     private static final int MAX_LEAD = 280;
     private static final int MAX_ID = 2048;
@@ -40,45 +35,10 @@ final class TopicSection {
     /** The articles in each bin that options keep at any threshold. */
     private final long[] exempt = new long[BINS];
 
-    private final Listing dropped = new Listing(MAX_DROPPED, -1);
-    private final Listing review = new Listing(MAX_REVIEW, 1);
+    private final Ranking dropped = new Ranking(1000);
+    private final Ranking review = new Ranking(500);
     private long onTopic;
     private long notChecked;
-
-    private record Listed(double rank, long number, View view) {}
-
-    /** Counts articles and keeps those nearest the threshold. Ties go to the earlier article. */
-    private static final class Listing {
-        private final TreeSet<Listed> nearest =
-                new TreeSet<>(Comparator.comparingDouble(Listed::rank).thenComparingLong(Listed::number));
-        private final int limit;
-        private final int direction;
-        private long count;
-
-        Listing(int limit, int direction) {
-            this.limit = limit;
-            this.direction = direction;
-        }
-
-        void add(ReportedArticle article, double probability) {
-            count++;
-            if (nearest.size() < limit || direction * probability < nearest.last().rank) {
-                nearest.add(new Listed(direction * probability, count, describe(article, probability)));
-            }
-            if (nearest.size() > limit) {
-                nearest.pollLast();
-            }
-        }
-
-        View view(String name, String heading) {
-            return View.of("name", name)
-                    .and("heading", heading)
-                    .and("count", Figures.count(count))
-                    .and("truncated", count > limit ? Figures.count(limit) : "")
-                    .and("empty", count == 0)
-                    .and("articles", nearest.stream().map(Listed::view).toList());
-        }
-    }
 
     void add(ReportedArticle article) {
         Topic topic = article.topic();
@@ -90,11 +50,11 @@ final class TopicSection {
         int bin = bin(probability);
         bins[bin]++;
         if (article.isDropped()) {
-            dropped.add(article, probability);
+            dropped.add(probability, () -> describe(article, probability));
         } else if (article.cleaned().isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
             exempt[bin]++;
         } else if (topic.status() == Topic.Status.REVIEW) {
-            review.add(article, probability);
+            review.add(-probability, () -> describe(article, probability));
         } else {
             onTopic++;
         }
@@ -110,25 +70,21 @@ final class TopicSection {
     }
 
     View view(TopicModel model, RerunCommand command) {
-        long exempted = Arrays.stream(exempt).sum();
-        boolean reviews = model.review() > model.threshold();
+        View droppedList = dropped.view("Dropped articles").and("name", "dropped");
+        View reviewList = review.view("Articles under review").and("name", "review");
         return View.of("topicName", model.name())
                 .and("dropped", Figures.count(dropped.count))
                 .and("review", Figures.count(review.count))
                 .and("onTopic", Figures.count(onTopic))
-                .and("exempt", exempted == 0 ? "" : Figures.count(exempted))
-                .and("notChecked", notChecked == 0 ? "" : Figures.count(notChecked))
+                .unlessZero("exempt", Arrays.stream(exempt).sum())
+                .unlessZero("notChecked", notChecked)
                 .and("threshold", plain(model.threshold()))
                 .and("thresholdX", Figures.percent(model.threshold()))
-                .and("reviewBelow", reviews ? plain(model.review()) : "")
+                .and("reviewBelow", model.review() > model.threshold() ? plain(model.review()) : "")
                 .and("reviewX", Figures.percent(model.review()))
                 .and("histogram", histogram(model))
                 .and("thresholds", thresholds(model.threshold(), command.customThreshold()))
-                .and(
-                        "lists",
-                        List.of(
-                                dropped.view("dropped", "Dropped articles"),
-                                review.view("review", "Articles under review")))
+                .and("lists", List.of(droppedList, reviewList))
                 .and("command", command.line())
                 .and("idsFile", command.idsFile())
                 .and("thresholdOption", command.customThreshold() ? plain(model.threshold()) : "")
@@ -147,6 +103,7 @@ final class TopicSection {
         for (int bar = 0; bar < counts.length; bar++) {
             double from = (double) bar / counts.length;
             double to = (bar + 1.0) / counts.length;
+            String tip = plain(from) + " to " + plain(to) + ": " + Figures.count(counts[bar], "article");
             double height = Math.sqrt((double) counts[bar] / max);
             // A bar that contains a threshold changes colour there.
             for (int zone = 0; zone < ZONES.size(); zone++) {
@@ -158,9 +115,7 @@ final class TopicSection {
                             .and("y", Figures.percent(1 - height))
                             .and("height", Figures.percent(height))
                             .and("zone", ZONES.get(zone))
-                            .and(
-                                    "tip",
-                                    plain(from) + " to " + plain(to) + ": " + Figures.count(counts[bar], "article")));
+                            .and("tip", tip));
                 }
             }
         }
@@ -187,10 +142,7 @@ final class TopicSection {
                 .and("current", threshold == current)
                 .and("default", threshold == current && !custom)
                 .and("kept", Figures.count(count))
-                .and(
-                        "change",
-                        String.format(Locale.ROOT, "%+,d", count - all + dropped.count)
-                                .replace('-', '−'))));
+                .and("change", Figures.change(count - all + dropped.count))));
         return rows;
     }
 
@@ -212,9 +164,8 @@ final class TopicSection {
                 .limit(3)
                 .collect(Collectors.joining(" "));
         // Percent-encoding carries the id exactly; HTML cannot contain every character.
-        return View.of(
-                        "key",
-                        article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8))
+        String key = article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8);
+        return View.of("key", key)
                 .and("id", shorten(article.id(), MAX_TITLE))
                 .and("site", shorten(article.site(), MAX_TITLE))
                 .and("title", shorten(title, MAX_TITLE))

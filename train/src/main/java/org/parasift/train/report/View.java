@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The values for a template section. False, empty strings, empty lists and empty optionals hide a section. */
 final class View extends AbstractMap<String, Object> {
@@ -22,14 +23,19 @@ final class View extends AbstractMap<String, Object> {
         return this;
     }
 
+    /** Adds a count that hides its section if it is zero. */
+    View unlessZero(String name, long count) {
+        return and(name, count == 0 ? "" : Figures.count(count));
+    }
+
+    View unlessZero(String name, long count, String noun) {
+        return and(name, count == 0 ? "" : Figures.count(count, noun));
+    }
+
     /** Creates the values for {@code table.mustache}. The first cell of a row is its heading. */
     static View table(List<String> head, List<List<String>> rows) {
-        return of("head", head)
-                .and(
-                        "rows",
-                        rows.stream()
-                                .map(row -> of("name", row.get(0)).and("cells", row.subList(1, row.size())))
-                                .toList());
+        Stream<View> body = rows.stream().map(row -> of("name", row.get(0)).and("cells", row.subList(1, row.size())));
+        return of("head", head).and("rows", body.toList());
     }
 
     /** Creates one bar for {@code bars.mustache}. */

@@ -2,16 +2,19 @@ package org.parasift.train.report;
 
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.parasift.classify.Reason;
 import org.parasift.train.io.Resources;
 
 /**
  * Describes features in words, using {@code wording.txt}. There, {@code =} marks a number, {@code ?} a flag, and
- * {@code :} a whole feature family. For example, {@code word:read more} becomes {@code words “read more”}.
+ * {@code :} a whole feature family; {@code *} in a name matches any detail. For example, {@code word:read more} becomes {@code words “read more”}.
  */
 public final class Wording {
-    private static final Map<String, String> WORDS = load();
+    private static final Map<String, String> WORDS = Resources.text(Wording.class, "wording.txt")
+            .lines()
+            .map(line -> line.split(" ", 3))
+            .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1] + parts[2], (first, last) -> last));
 
     private Wording() {}
 
@@ -20,15 +23,19 @@ public final class Wording {
         String name = reason.feature();
         int cut = name.startsWith("word:") || name.startsWith("chars:") ? -1 : name.lastIndexOf('<');
         String column = cut < 0 ? name : name.substring(0, cut);
-        String words = WORDS.getOrDefault(column, "");
+        int colon = column.indexOf(':') + 1;
+        String detail = column.substring(colon);
+        String ofFamily = WORDS.getOrDefault(column.substring(0, colon) + "*", "");
+        String words = WORDS.getOrDefault(column, ofFamily.replace("%s", detail.replace('-', ' ')));
+        String figure = cut < 0 ? number(reason.value()) : "under " + name.substring(cut + 1);
         if (words.startsWith("?")) {
             return words.substring(1) + (reason.value() == 0 ? ": no" : "");
         }
         if (words.startsWith("=")) {
-            return words.substring(1) + ": " + (cut < 0 ? number(reason.value()) : "under " + name.substring(cut + 1));
+            return words.substring(1) + ": " + figure;
         }
         if (name.startsWith("text:")) {
-            return text(name.substring("text:".length()), cut, reason.value());
+            return textScore(detail) + ": " + figure;
         }
         boolean absent = reason.value() == 0 && (name.startsWith("word:") || name.startsWith("chars:"));
         return gram(name) + (absent ? ": no" : "");
@@ -36,8 +43,7 @@ public final class Wording {
 
     /** Describes a feature without a value. */
     static String ofFeature(String name) {
-        String words = of(new Reason(name, 1, 0));
-        return words.endsWith(": 1") ? words.substring(0, words.length() - ": 1".length()) : words;
+        return of(new Reason(name, 1, 0)).replaceFirst(": 1$", "");
     }
 
     /** Describes a feature's family, such as {@code its words} or {@code the surrounding paragraphs}. */
@@ -72,37 +78,15 @@ public final class Wording {
     }
 
     /** Describes a text score. The suffix of its name selects which words were scored. */
-    private static String text(String name, int cut, double value) {
-        int less = name.lastIndexOf('<');
-        String score = cut < 0 || less < 0 ? name : name.substring(0, less);
-        String of = "its words";
-        for (String[] end : new String[][] {
-            {"-article", "the article"},
-            {"-relative", "its words relative to the article"},
-            {"-lead", "the article's lead"},
-            {"-whole", "the whole article"},
-            {"-before", "the previous paragraph"},
-            {"-after", "the next paragraph"}
-        }) {
-            if (score.endsWith(end[0])) {
-                score = score.substring(0, score.length() - end[0].length());
-                of = end[1];
-            }
-        }
-        String figure = cut < 0 || less < 0 ? number(value) : "under " + name.substring(less + 1);
-        return "“" + score + "” score of " + of + ": " + figure;
+    private static String textScore(String name) {
+        int suffix = Math.max(0, name.lastIndexOf('-'));
+        String of = WORDS.get("text:*" + name.substring(suffix));
+        return of == null
+                ? "“" + name + "” score of its words"
+                : "“" + name.substring(0, suffix) + "” score of " + of.substring(1);
     }
 
     private static String number(double value) {
         return value == Math.rint(value) ? Long.toString((long) value) : String.format(Locale.ROOT, "%.2f", value);
-    }
-
-    private static Map<String, String> load() {
-        Map<String, String> words = new TreeMap<>();
-        Resources.text(Wording.class, "wording.txt").lines().forEach(line -> {
-            String[] parts = line.split(" ", 3);
-            words.put(parts[0], parts[1] + parts[2]);
-        });
-        return words;
     }
 }

@@ -34,6 +34,9 @@ class WordingTest {
                 "chars:<ira => 1 => character n-gram “<ira”",
                 "text:furniture => 1.5 => “furniture” score of its words: 1.50",
                 "text:furniture-before<0.25 => 1 => “furniture” score of the previous paragraph: under 0.25",
+                "tag:nav => 0 => marked up as nav: no",
+                "near:link-share => 0.5 => nearby blocks, link share: 0.50",
+                "link:text => 1 => fraction of the text in links: 1",
                 "bias => 1 => base score (bias)",
                 "run => 1 => nearby paragraphs also seem to be from another article",
                 "strange:thing<2 => 1 => strange:thing<2",
@@ -71,7 +74,7 @@ class WordingTest {
     }
 
     @Test
-    void whatIsAroundAParagraphIsSaid() {
+    void contextDescribesTheSurroundings() {
         Article article = Article.of(
                 "a",
                 List.of(

@@ -223,13 +223,14 @@ public final class ExplainCommand extends BaseCommand {
     private void contributions(StringBuilder text, List<Reason> sorted, double score, String label) {
         int shown = Math.min(reasons, sorted.size());
         for (Reason reason : sorted.subList(0, shown)) {
-            String words = MarkupWording.of(reason).orElseGet(() -> Wording.of(reason));
+            String words = Wording.of(reason);
             String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
             text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
         }
         if (shown < sorted.size()) {
             double rest = sum(sorted.subList(shown, sorted.size()));
-            text.append(Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
+            text.append(
+                    Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
         }
         text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
     }

@@ -95,9 +95,10 @@ public final class AdaptCommand extends BaseCommand {
                     Figures.count(articles.size(), "article"),
                     MIN_ARTICLES + " or more");
         }
-        Corpus labelled = labels == null
-                ? Corpus.EMPTY
-                : checked(columns.read(console, labels).spelledLike(old.labels()), old);
+        Corpus labelled =
+                labels == null ? Corpus.EMPTY : columns.read(console, labels).spelledLike(old.labels());
+        labelled.requireArticles();
+        labelled.requireLabels(old.labels(), "the model", "");
         SiteAdapter site = new SiteAdapter(old, articles);
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
@@ -121,12 +122,6 @@ public final class AdaptCommand extends BaseCommand {
         }
         console.describe(text, toOut);
         return worse && !anyway ? ExitCode.BAD_INPUT : ExitCode.DONE;
-    }
-
-    private static Corpus checked(Corpus corpus, Model model) {
-        corpus.requireArticles();
-        corpus.requireLabels(model.labels(), "the model", "");
-        return corpus;
     }
 
     private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {

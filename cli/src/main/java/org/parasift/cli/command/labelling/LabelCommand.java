@@ -47,8 +47,6 @@ import picocli.CommandLine.Option;
                   parasift label crawl.jsonl.gz -o mysite.csv --any-topic
                   parasift label crawl/ -o mysite.csv --no-browser --port 8123""")
 public final class LabelCommand extends BaseCommand {
-    private static final String CSV = ".csv";
-
     @Mixin
     private final InputOptions input = new InputOptions();
 
@@ -98,7 +96,7 @@ public final class LabelCommand extends BaseCommand {
             console.complain("the text of " + Figures.count(labelling.replaced(), "article") + " differs from " + labels
                     + "; showing the text that was labelled");
         }
-        Path adapted = beside(labels);
+        Path adapted = labels.resolveSibling(labels.getFileName().toString().replaceFirst("\\.csv$", "") + ".psm");
         try (LabelApi api = new LabelApi(
                         labelling,
                         ParagraphClassifier.of(read),
@@ -131,13 +129,6 @@ public final class LabelCommand extends BaseCommand {
                     + ", sampled at random (see --sample)");
         }
         return articles.sources();
-    }
-
-    /** Returns {@code mysite.psm} for {@code mysite.csv}. */
-    private static Path beside(Path labels) {
-        String name = labels.getFileName().toString();
-        String stem = name.endsWith(CSV) ? name.substring(0, name.length() - CSV.length()) : name;
-        return labels.resolveSibling(stem + ".psm");
     }
 
     /** Writes the model, overwriting only one that was trained from the same label file. */

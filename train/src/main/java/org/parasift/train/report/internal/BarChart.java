@@ -90,12 +90,8 @@ public record BarChart(String axis, List<Bar> bars) {
             double middle = top + (wide ? 12 : 10);
             double half = wide ? 8 : 6;
             String weight = bar.highlighted ? "label strong" : "label";
-            plot.bar(
-                    bar.highlighted ? "ours" : "other",
-                    Math.min(0, bar.value),
-                    Math.max(0, bar.value),
-                    middle - half,
-                    middle + half);
+            String style = bar.highlighted ? "ours" : "other";
+            plot.bar(style, Math.min(0, bar.value), Math.max(0, bar.value), middle - half, middle + half);
             if (bar.low < bar.high) {
                 plot.range("range", bar.low, bar.high, middle);
             }

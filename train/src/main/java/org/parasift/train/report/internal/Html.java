@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import org.parasift.train.corpus.Hashes;
@@ -51,21 +52,10 @@ public final class Html {
 
     private static String page(String title, String body, String extraStyle, String script) {
         String style = "\n" + resource("plot.css") + resource("report.css") + extraStyle;
-        return render(
-                "page",
-                Map.of(
-                        "title",
-                        title,
-                        "style",
-                        style,
-                        "styleHash",
-                        sha256(style),
-                        "body",
-                        body,
-                        "script",
-                        script,
-                        "scriptHash",
-                        sha256(script)));
+        Map<String, Object> view =
+                new HashMap<>(Map.of("title", title, "style", style, "body", body, "script", script));
+        view.putAll(Map.of("styleHash", sha256(style), "scriptHash", sha256(script)));
+        return render("page", view);
     }
 
     static String resource(String name) {

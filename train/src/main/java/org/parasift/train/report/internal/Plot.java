@@ -54,7 +54,6 @@ public final class Plot {
         }
     }
 
-    /** A labelled dot. */
     private record Named(String style, double x, double y, String name) {}
 
     /** The bounds of a label. */
@@ -230,7 +229,7 @@ public final class Plot {
     }
 
     public String svg() {
-        // from the lowest up, for most curves leave room below
+        // Start with the lowest dot, because most curves leave room below.
         names.stream().sorted(Comparator.comparingDouble(dot -> -dot.y)).forEach(this::place);
         names.forEach(
                 dot -> element("<circle class=\"%s\" cx=\"%.1f\" cy=\"%.1f\" r=\"4.5\"/>", dot.style, dot.x, dot.y));
