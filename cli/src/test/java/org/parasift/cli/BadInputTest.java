@@ -168,7 +168,7 @@ class BadInputTest {
         fails(2, "--seed", "train", "--seed", "x");
         fails(2, "'-1' is not a count (expected 0 or more)", "explain", "-", "--reasons", "-1");
         fails(2, "'many' is not a count", "inspect", "--features", "many");
-        fails(2, "expected articles, texts or a file", "train", "--recipe", root.resolve("no recipe"));
+        fails(2, "expected articles, texts, words or a file", "train", "--recipe", root.resolve("no recipe"));
     }
 
     @Test
