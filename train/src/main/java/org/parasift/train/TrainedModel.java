@@ -17,12 +17,8 @@ record TrainedModel(
 
     /** Returns a copy with other warnings before its own. */
     TrainedModel warned(List<String> first) {
-        return new TrainedModel(
-                split,
-                evaluation,
-                predictions,
-                model,
-                Stream.concat(first.stream(), warnings.stream()).toList());
+        List<String> all = Stream.concat(first.stream(), warnings.stream()).toList();
+        return new TrainedModel(split, evaluation, predictions, model, all);
     }
 
     /** Returns the warnings that depend only on the data. */

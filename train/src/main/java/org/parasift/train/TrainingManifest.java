@@ -27,11 +27,9 @@ final class TrainingManifest {
         manifest.put("data.labels", String.join(", ", corpus.labels()));
         manifest.put("data.rows", Integer.toString(corpus.examples().size()));
         corpus.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
-        long severalLines = corpus.plain()
-                ? corpus.counted().stream()
-                        .filter(row -> row.text().contains("\n"))
-                        .count()
-                : 0;
+        long severalLines = corpus.counted().stream()
+                .filter(row -> corpus.plain() && row.text().contains("\n"))
+                .count();
         if (severalLines > corpus.counted().size() / 10) {
             manifest.put(SEVERAL_LINES, Long.toString(severalLines));
         }

@@ -1,11 +1,11 @@
 package org.parasift.train.corpus;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.parasift.text.Article;
 
 /**
@@ -39,8 +39,7 @@ public final class Clusters {
         if (articles > ARTICLE_MASK) {
             throw new IllegalArgumentException(articles + " articles, at most " + ARTICLE_MASK);
         }
-        parent = new int[articles];
-        Arrays.setAll(parent, i -> i);
+        parent = IntStream.range(0, articles).toArray();
     }
 
     /**
@@ -49,11 +48,10 @@ public final class Clusters {
      */
     public static int[] of(List<Article> articles, boolean plain) {
         Clusters clusters = new Clusters(articles.size());
-        List<Integer> byText = new ArrayList<>();
-        for (int a = 0; a < articles.size(); a++) {
-            byText.add(a);
-        }
-        byText.sort(Comparator.comparing(a -> articles.get(a).text()));
+        List<Integer> byText = IntStream.range(0, articles.size())
+                .boxed()
+                .sorted(Comparator.comparing(a -> articles.get(a).text()))
+                .toList();
         long[] entries = new long[1024];
         int size = 0;
         int[] shingles = new int[articles.size()];
@@ -93,9 +91,7 @@ public final class Clusters {
 
     /** Returns the first article of each article's cluster. */
     int[] first() {
-        int[] first = new int[parent.length];
-        Arrays.setAll(first, this::root);
-        return first;
+        return IntStream.range(0, parent.length).map(this::root).toArray();
     }
 
     /** Counts the shingles that two articles share. */

@@ -78,8 +78,6 @@ public final class CorpusReader {
         return read(file, columns, false);
     }
 
-    // ---- a file
-
     private Corpus file(String name, InputStream file) throws IOException {
         LabelledRows table = rows(name, file, false);
         return corpus(name, !table.inArticles, table.rows);
@@ -127,8 +125,6 @@ public final class CorpusReader {
                 .toList();
         return new Corpus(name, file, plain, articles, ofKinds, hashes, replaced, notices).spelled(labels, notices);
     }
-
-    // ---- a folder
 
     private Corpus classFolders(Path folder) throws IOException {
         ClassFolders classes = ClassFolders.read(folder, options);

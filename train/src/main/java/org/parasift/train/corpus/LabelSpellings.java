@@ -34,13 +34,10 @@ final class LabelSpellings {
     static LabelSpellings commonest(Stream<String> labels) {
         Map<String, Integer> counts = new TreeMap<>();
         labels.forEach(label -> counts.merge(label, 1, Integer::sum));
-        List<String> sorted = counts.entrySet().stream()
+        Stream<String> sorted = counts.entrySet().stream()
                 .sorted(Map.Entry.<String, Integer>comparingByValue().reversed())
-                .map(Map.Entry::getKey)
-                .toList();
-        LabelSpellings spellings = new LabelSpellings(KNOWN);
-        sorted.forEach(label -> spellings.byPlain.putIfAbsent(plain(label), label));
-        return spellings;
+                .map(Map.Entry::getKey);
+        return new LabelSpellings(Stream.concat(KNOWN.stream(), sorted).toList());
     }
 
     /** Returns the canonical spelling of a label, or the label itself. */

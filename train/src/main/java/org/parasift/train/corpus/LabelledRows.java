@@ -135,20 +135,16 @@ final class LabelledRows {
                 }
                 metadata.computeIfAbsent(record.text(Field.ARTICLE), id -> metadata(id, reader, Optional.empty()));
             } else {
-                add(
-                        record,
-                        Integer.toString(rows.size() + 1),
-                        0,
-                        metadata(record.text(Field.ID), reader, record.json()));
+                Example.Metadata own = metadata(record.text(Field.ID), reader, record.json());
+                add(record, Integer.toString(rows.size() + 1), 0, own);
             }
         }
         for (ArticleRows.Rows article = articles.remove(); article != null; article = articles.remove()) {
             int paragraph = 0;
             Example.Metadata own = metadata.getOrDefault(article.article(), Example.Metadata.NONE);
             for (DataRecord record : records(article)) {
-                paragraph += add(record, article.article(), paragraph, own.accepted(accepted.contains(record.number())))
-                        ? 1
-                        : 0;
+                Example.Metadata ofRow = own.accepted(accepted.contains(record.number()));
+                paragraph += add(record, article.article(), paragraph, ofRow) ? 1 : 0;
             }
         }
     }

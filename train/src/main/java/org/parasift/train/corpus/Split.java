@@ -142,13 +142,11 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     /** Returns the training rows of a fold: those of all other folds. */
     public List<Example> train(int fold) {
-        List<Example> train = new ArrayList<>();
-        for (int p = 0; p < parts.size(); p++) {
-            if (p != fold) {
-                train.addAll(parts.get(p));
-            }
-        }
-        return train;
+        return IntStream.range(0, parts.size())
+                .filter(part -> part != fold)
+                .mapToObj(parts::get)
+                .flatMap(List::stream)
+                .collect(Collectors.toList());
     }
 
     private static Split grouped(String name, Corpus corpus, int[] groupOf, long seed) {

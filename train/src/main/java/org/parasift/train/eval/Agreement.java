@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.SamplingUnits;
 
 /**
  * The agreement between two sets of labels for the same paragraphs.
@@ -94,10 +93,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
                     "no labelled paragraph in common with " + first.file(),
                     "the same articles in both");
         }
-        SamplingUnits units =
-                SamplingUnits.articles(pairs.stream().map(Pair::first).toList());
         return new Agreement(
-                units.unitOf().size(),
+                Example.byArticle(pairs.stream().map(Pair::first).toList()).size(),
                 kappa(pairs.stream().filter(Pair::isSure).toList(), seed),
                 kappa(pairs, seed),
                 pairs.stream()

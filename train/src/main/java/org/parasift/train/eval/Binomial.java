@@ -15,7 +15,7 @@ public final class Binomial {
         if (p == 1) {
             return 0;
         }
-        // The terms one by one in logarithms, for the first underflows where trials are many.
+        // Compute the terms as logarithms, because the first one underflows when there are many trials.
         double logOdds = Math.log(p) - Math.log1p(-p);
         double term = trials * Math.log1p(-p);
         double sum = Math.exp(term);
@@ -36,8 +36,8 @@ public final class Binomial {
         if (hits >= trials) {
             return 1;
         }
-        // The p at which so many hits or fewer have probability 1 - confidence. Counted in misses, it is the p at which
-        // fewer misses have probability confidence. The form with fewer terms is computed.
+        // Solve P(at most hits successes) = 1 - confidence or, equivalently, P(fewer than misses failures) =
+        // confidence, whichever has fewer terms.
         long misses = trials - hits;
         return hits < misses ? solve(hits, trials, 1 - confidence) : 1 - solve(misses - 1, trials, confidence);
     }

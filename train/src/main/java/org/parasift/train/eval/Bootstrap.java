@@ -14,8 +14,6 @@ final class Bootstrap {
     /** The number of rounds computed in one parallel batch, which bounds the memory for their draws. */
     private static final int AT_ONCE = 16;
 
-    private final int rounds;
-
     /** The sorted values of each metric over all rounds. */
     private final double[][] drawn;
 
@@ -37,7 +35,6 @@ final class Bootstrap {
             int rounds,
             long seed,
             Function<double[], double[]> figures) {
-        this.rounds = rounds;
         double[][] byRound = new double[rounds][];
         SplittableRandom random = new SplittableRandom(seed);
         int[] counts = new int[groups];
@@ -53,13 +50,10 @@ final class Bootstrap {
                     .forEach(round -> byRound[first + round] = figures.apply(weights[round]));
         }
         drawn = new double[byRound[0].length][];
-        for (int f = 0; f < drawn.length; f++) {
-            int figure = f;
-            drawn[f] = Arrays.stream(byRound)
-                    .mapToDouble(of -> of[figure])
-                    .sorted()
-                    .toArray();
-        }
+        Arrays.setAll(drawn, figure -> Arrays.stream(byRound)
+                .mapToDouble(of -> of[figure])
+                .sorted()
+                .toArray());
     }
 
     private static void draw(
@@ -75,11 +69,11 @@ final class Bootstrap {
 
     /** Returns the lower end of a metric's 95% interval. */
     double low(int figure) {
-        return drawn[figure][(int) (rounds * 0.025)];
+        return drawn[figure][(int) (drawn[figure].length * 0.025)];
     }
 
     /** Returns the upper end of a metric's 95% interval. */
     double high(int figure) {
-        return drawn[figure][(int) (rounds * 0.975) - 1];
+        return drawn[figure][(int) (drawn[figure].length * 0.975) - 1];
     }
 }

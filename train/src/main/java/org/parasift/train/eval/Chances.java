@@ -22,8 +22,8 @@ public final class Chances {
     private static final long WORK = 60_000_000;
 
     private final PredictionTable rows;
-    private final List<Chance> pairs;
-    private final List<Chance> given;
+    private final List<Chance> pairs = new ArrayList<>();
+    private final List<Chance> given = new ArrayList<>();
 
     /** A probability, whether its label is the actual one, and the article index. */
     private record Chance(double probability, boolean hit, int article) {}
@@ -37,19 +37,10 @@ public final class Chances {
     /** A range of probabilities, with their mean and the fraction and number of positive rows. */
     public record Bin(double low, double high, double mean, double share, long hits, long rows) {}
 
-    private Chances(PredictionTable rows, List<Chance> pairs, List<Chance> given) {
+    private Chances(PredictionTable rows) {
         this.rows = rows;
-        this.pairs = pairs;
-        this.given = given;
-    }
-
-    /** Collects predictions whose probabilities are in the order of {@code labels}. */
-    public static Chances of(List<String> labels, List<Prediction> predictions) {
-        PredictionTable rows = new PredictionTable(labels, predictions);
-        List<Chance> pairs = new ArrayList<>();
-        List<Chance> given = new ArrayList<>();
         for (int i = 0; i < rows.rows; i++) {
-            for (int l = 0; l < labels.size(); l++) {
+            for (int l = 0; l < rows.labels.size(); l++) {
                 Chance chance = new Chance(rows.probability[l][i], rows.truth[i] == l, rows.article[i]);
                 if (rows.spam < 0 || l == rows.spam) {
                     pairs.add(chance);
@@ -60,7 +51,11 @@ public final class Chances {
             }
         }
         pairs.sort(Comparator.comparingDouble((Chance chance) -> -chance.probability));
-        return new Chances(rows, pairs, given);
+    }
+
+    /** Collects predictions whose probabilities are in the order of {@code labels}. */
+    public static Chances of(List<String> labels, List<Prediction> predictions) {
+        return new Chances(new PredictionTable(labels, predictions));
     }
 
     /** Returns whether the curves describe P(spam). */

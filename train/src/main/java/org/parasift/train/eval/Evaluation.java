@@ -90,7 +90,7 @@ public record Evaluation(
             List<String> leaked,
             Optional<DecisionPolicy> policy,
             Intervals intervals) {
-        List<Example> rows = predictions.stream().map(Prediction::example).toList();
+        List<Example> rows = Prediction.examples(predictions);
         TreeMap<String, Scores> baselines = new TreeMap<>();
         Intervals ofRules = intervals == Intervals.ALL ? intervals : Intervals.NONE;
         Baselines.predictions(labels, rows)
@@ -162,14 +162,8 @@ public record Evaluation(
 
     /** Returns a copy that scores other predictions for the same rows. */
     public Evaluation with(List<Prediction> predictions) {
-        return new Evaluation(
-                Scores.of(scores.labels(), predictions, SEED),
-                articles,
-                paragraphs,
-                scored,
-                leaked,
-                baselines,
-                decided);
+        Scores rescored = Scores.of(scores.labels(), predictions, SEED);
+        return new Evaluation(rescored, articles, paragraphs, scored, leaked, baselines, decided);
     }
 
     /** Returns the counted rows outside the {@code leaked} training articles, or all counted rows if there are no others. */
@@ -219,12 +213,9 @@ public record Evaluation(
     private static List<Prediction> ofArticle(ParagraphClassifier classifier, List<String> labels, List<Example> rows) {
         Example first = rows.get(0);
         List<Verdict> verdicts = first.configure(classifier).classify(first.article());
+        DecisionPolicy policy = classifier.model().policy();
         return rows.stream()
-                .map(row -> Prediction.of(
-                        row,
-                        verdicts.get(row.paragraph()),
-                        labels,
-                        classifier.model().policy()))
+                .map(row -> Prediction.of(row, verdicts.get(row.paragraph()), labels, policy))
                 .toList();
     }
 
@@ -241,11 +232,9 @@ public record Evaluation(
      * 0.
      */
     public static List<Prediction> forAnyThreshold(Model model, List<Prediction> predictions) {
-        List<Prediction> atZero = predictions(
-                ParagraphClassifier.of(
-                        model.with(new DecisionPolicy(model.policy().dropLabel(), 0, 0))),
-                model.labels(),
-                predictions.stream().map(Prediction::example).toList());
+        Model dropsAll = model.with(new DecisionPolicy(model.policy().dropLabel(), 0, 0));
+        List<Prediction> atZero =
+                predictions(ParagraphClassifier.of(dropsAll), model.labels(), Prediction.examples(predictions));
         List<Prediction> merged = new ArrayList<>();
         for (Prediction row : predictions) {
             boolean dropped = row.decision(model.labels(), model.policy()) == Decision.DROP;

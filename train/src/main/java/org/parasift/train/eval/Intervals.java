@@ -39,11 +39,8 @@ public enum Intervals {
                         rows.articles, ROUNDS, seed, weight -> values(figures, weight, weighted.confusion(weight)));
         for (String name : named.keySet()) {
             int n = intervals.size();
-            intervals.put(
-                    name,
-                    rows.articles < MIN_ARTICLES
-                            ? new double[] {0, 1}
-                            : new double[] {bootstrap.low(n), bootstrap.high(n)});
+            boolean few = rows.articles < MIN_ARTICLES;
+            intervals.put(name, new double[] {few ? 0 : bootstrap.low(n), few ? 1 : bootstrap.high(n)});
         }
         return intervals;
     }

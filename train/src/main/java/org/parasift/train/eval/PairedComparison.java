@@ -89,7 +89,7 @@ public record PairedComparison(
 
     /** Compares predictions with articles as the sampling units. */
     public static PairedComparison of(List<String> labels, List<Prediction> a, List<Prediction> b, long seed) {
-        return of(labels, a, b, SamplingUnits.articles(examples(a)), seed);
+        return of(labels, a, b, SamplingUnits.articles(Prediction.examples(a)), seed);
     }
 
     /**
@@ -136,7 +136,7 @@ public record PairedComparison(
         double[] once = first.once();
         return new PairedComparison(
                 a.size(),
-                Example.byArticle(examples(a)).size(),
+                Example.byArticle(Prediction.examples(a)).size(),
                 rows.spam < 0 ? "macro F1" : "F1 of " + Baselines.SPAM,
                 new Difference(
                         f1.applyAsDouble(first.confusion(once)),
@@ -151,10 +151,6 @@ public record PairedComparison(
                 Binomial.mcNemar(onlyA, onlyB),
                 new Units(units.name(), rows.articles, units.count(differing)),
                 chance);
-    }
-
-    private static List<Example> examples(List<Prediction> predictions) {
-        return predictions.stream().map(Prediction::example).toList();
     }
 
     /** Returns whether one model is significantly better. */

@@ -43,6 +43,10 @@ public record Prediction(
                 fixed || override < 0 ? actual : Decision.DROP);
     }
 
+    static List<Example> examples(List<Prediction> predictions) {
+        return predictions.stream().map(Prediction::example).toList();
+    }
+
     /** Returns whether the predicted label differs from the actual one. */
     public boolean isWrong() {
         return !label.equals(example.label());

@@ -26,10 +26,7 @@ final class ScoresJson {
                 .put("recall", round(figures.recall()))
                 .put("support", figures.support()));
         ObjectNode confusion = json.putObject("confusion");
-        of.confusion().forEach((truth, row) -> {
-            ObjectNode counts = confusion.putObject(truth);
-            row.forEach(counts::put);
-        });
+        of.confusion().forEach((truth, row) -> row.forEach(confusion.putObject(truth)::put));
         json.put("averagePrecision", round(of.averagePrecision()));
         json.put("brier", round(of.brier()));
         json.put("ece", round(of.ece()));

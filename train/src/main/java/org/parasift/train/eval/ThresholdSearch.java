@@ -112,18 +112,16 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
         double cost = fp * rows.restFrom[best] + fn * (rows.spam() - rows.spamFrom[best]);
         double[] saved = rows.saved(fp, fn);
         double all = Arrays.stream(saved).sum();
-        // One-sided, so half of the probability of a difference either way.
-        double chance = PermutationTest.probability(saved.length, seed, swapped -> {
-                    double sum = 0;
-                    for (int unit = 0; unit < saved.length; unit++) {
-                        sum += (1 - 2 * swapped[unit]) * saved[unit];
-                    }
-                    return sum;
-                })
-                / 2;
+        double twoSided = PermutationTest.probability(saved.length, seed, swapped -> {
+            double sum = 0;
+            for (int unit = 0; unit < saved.length; unit++) {
+                sum += (1 - 2 * swapped[unit]) * saved[unit];
+            }
+            return sum;
+        });
         return new Choice(
                 rows.thresholds[best],
-                all > 0 && chance < 1 - ThresholdCounts.CONFIDENCE,
+                all > 0 && twoSided / 2 < 1 - ThresholdCounts.CONFIDENCE,
                 cost / (rows.spam() + rows.rest()),
                 rows.highestCost(saved, fp, fn),
                 0);

@@ -124,8 +124,7 @@ public record Tuning(
     /** Selects thresholds with articles as the sampling units. */
     public static Tuning of(
             List<String> labels, List<Prediction> predictions, Goal goal, Optional<Double> review, long seed) {
-        List<Example> rows = predictions.stream().map(Prediction::example).toList();
-        return of(labels, predictions, SamplingUnits.articles(rows), goal, review, seed);
+        return of(labels, predictions, SamplingUnits.articles(Prediction.examples(predictions)), goal, review, seed);
     }
 
     /**
@@ -155,16 +154,10 @@ public record Tuning(
         double from = Math.min(drop, review.orElse(EVEN));
         DecisionPolicy policy = new DecisionPolicy(Baselines.SPAM, from, drop);
         Decisions decisions = Decisions.of(labels, predictions, policy).orElseThrow();
-        List<Example> examples = predictions.stream().map(Prediction::example).toList();
+        int articles = Example.byArticle(Prediction.examples(predictions)).size();
+        Units sampled = new Units(units.name(), table.articles, choice.needed());
         return new Tuning(
-                goal,
-                policy,
-                choice.supported(),
-                choice.value(),
-                choice.bound(),
-                decisions,
-                SamplingUnits.articles(examples).count(examples),
-                new Units(units.name(), table.articles, choice.needed()));
+                goal, policy, choice.supported(), choice.value(), choice.bound(), decisions, articles, sampled);
     }
 
     /**
@@ -185,20 +178,15 @@ public record Tuning(
         DecisionPolicy policy =
                 new DecisionPolicy(own.dropLabel(), Math.min(own.drop(), review.orElse(own.review())), own.drop());
         Decisions decisions = Decisions.of(model.labels(), predictions, policy).orElseThrow();
-        List<Example> rows = predictions.stream().map(Prediction::example).toList();
         PredictionTable table = new PredictionTable(model.labels(), predictions, units);
+        if (cautious < goal.share || decisions.kept() < goal.share) {
+            return Optional.empty();
+        }
         GroupedShare recall = new ThresholdCounts(table, new double[] {own.drop()}).keptShare(0);
-        return cautious < goal.share || decisions.kept() < goal.share
-                ? Optional.empty()
-                : Optional.of(new Tuning(
-                        goal,
-                        policy,
-                        false,
-                        decisions.kept(),
-                        recall.lower(),
-                        decisions,
-                        SamplingUnits.articles(rows).count(rows),
-                        new Units(units.name(), units.count(rows), recall.needed(goal.share))));
+        int articles = Example.byArticle(Prediction.examples(predictions)).size();
+        Units sampled = new Units(units.name(), table.articles, recall.needed(goal.share));
+        return Optional.of(
+                new Tuning(goal, policy, false, decisions.kept(), recall.lower(), decisions, articles, sampled));
     }
 
     /**
@@ -207,8 +195,7 @@ public record Tuning(
      * {@link #of}.
      */
     public static double thresholdByRow(List<String> labels, List<Prediction> predictions, MinKept goal) {
-        PredictionTable table = new PredictionTable(labels, predictions);
-        ThresholdCounts rows = counts(table);
+        ThresholdCounts rows = counts(new PredictionTable(labels, predictions));
         return rows.thresholds[new ThresholdSearch(rows, 1).keptIfIndependent(goal.share)];
     }
 

@@ -39,17 +39,17 @@ final class WeightedMetrics {
             rankings.add(new Ranking(rows, l, rows.spam >= 0 && l != rows.spam ? 0 : rows.rows));
         }
         outcomes = new Groups(rows, labels * labels, i -> rows.truth[i] * labels + rows.given[i]);
-        bins = new Groups(rows, BINS, i -> Math.min(BINS - 1, (int) (rows.probability[judged(i)][i] * BINS)));
+        bins = new Groups(rows, BINS, i -> Math.min(BINS - 1, (int) (rows.probability[measuredLabel(i)][i] * BINS)));
         probabilities = new double[bins.size];
         hits = new double[bins.size];
         for (int i = 0; i < rows.rows; i++) {
-            probabilities[bins.of[i]] += rows.probability[judged(i)][i];
-            hits[bins.of[i]] += rows.truth[i] == judged(i) ? 1 : 0;
+            probabilities[bins.of[i]] += rows.probability[measuredLabel(i)][i];
+            hits[bins.of[i]] += rows.truth[i] == measuredLabel(i) ? 1 : 0;
         }
     }
 
     /** Returns the label whose calibration is measured: spam, or else the predicted label. */
-    private int judged(int row) {
+    private int measuredLabel(int row) {
         return rows.spam >= 0 ? rows.spam : rows.given[row];
     }
 

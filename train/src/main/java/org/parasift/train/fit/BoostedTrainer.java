@@ -58,12 +58,10 @@ final class BoostedTrainer {
 
     private BoostedTrainer(List<Example> examples, FeatureRecipe given) {
         this.examples = examples;
-        this.recipe = new FeatureRecipe(
-                given.tailorings(),
-                given.families().stream()
-                        .filter(family -> !(family instanceof FeatureFamily.Terms))
-                        .toList(),
-                Weighting.BINARY);
+        List<FeatureFamily> families = given.families().stream()
+                .filter(family -> !(family instanceof FeatureFamily.Terms))
+                .toList();
+        this.recipe = new FeatureRecipe(given.tailorings(), families, Weighting.BINARY);
         this.extractor = recipe.compile();
         this.dense = extractor.columns().size();
     }
@@ -184,15 +182,13 @@ final class BoostedTrainer {
     }
 
     private FeatureRecipe withTerms(List<Long> used) {
-        Set<Long> wanted = new HashSet<>(used);
-        Map<Long, String> names = StrongestFeatures.names(recipe, wanted, examples);
+        Map<Long, String> names = StrongestFeatures.names(recipe, new HashSet<>(used), examples);
         List<FeatureFamily> families = new ArrayList<>(recipe.families());
         if (!used.isEmpty()) {
-            families.add(new FeatureFamily.Terms(
-                    used,
-                    used.stream()
-                            .map(key -> Objects.requireNonNull(names.get(key)))
-                            .toList()));
+            List<String> terms = used.stream()
+                    .map(key -> Objects.requireNonNull(names.get(key)))
+                    .toList();
+            families.add(new FeatureFamily.Terms(used, terms));
         }
         return new FeatureRecipe(recipe.tailorings(), families, recipe.weighting());
     }

@@ -161,8 +161,7 @@ final class DualSolver {
                 double projected = gradient;
                 if (dual[row] == 0) {
                     if (gradient > highest) {
-                        // Shrinking: far on the right side of the margin, so it stays at 0 and is left out until the
-                        // end.
+                        // Shrinking: a row far on the correct side of the margin stays at 0; skip it until the end.
                         size--;
                         order[s] = order[size];
                         order[size] = row;

@@ -95,15 +95,9 @@ final class FeatureMatrix {
         for (int i = 0; i < rows.column.length; i++) {
             rows.column[i] = place[rows.column[i]];
         }
+        long[] used = Arrays.copyOf(ownKeys, columns);
         return new FeatureMatrix(
-                ownLabels,
-                rows.label,
-                ownGroup,
-                rows.start,
-                rows.column,
-                rows.value,
-                Arrays.copyOf(ownKeys, columns),
-                rows.weight);
+                ownLabels, rows.label, ownGroup, rows.start, rows.column, rows.value, used, rows.weight);
     }
 
     /** Selects rows and keeps all columns. */
@@ -111,13 +105,13 @@ final class FeatureMatrix {
         int[] someLabel = new int[chosen.length];
         int[] someGroup = new int[chosen.length];
         int[] someStart = new int[chosen.length + 1];
-        float[] someWeight = new float[weight == null ? 0 : chosen.length];
+        float[] someWeight = weight == null ? null : new float[chosen.length];
         for (int i = 0; i < chosen.length; i++) {
             int row = chosen[i];
             someLabel[i] = label[row];
             someGroup[i] = group[row];
             someStart[i + 1] = someStart[i] + start[row + 1] - start[row];
-            if (weight != null) {
+            if (weight != null && someWeight != null) {
                 someWeight[i] = weight[row];
             }
         }
@@ -128,15 +122,7 @@ final class FeatureMatrix {
             System.arraycopy(column, start[chosen[i]], someColumn, someStart[i], length);
             System.arraycopy(value, start[chosen[i]], someValue, someStart[i], length);
         }
-        return new FeatureMatrix(
-                labels,
-                someLabel,
-                someGroup,
-                someStart,
-                someColumn,
-                someValue,
-                keys,
-                weight == null ? null : someWeight);
+        return new FeatureMatrix(labels, someLabel, someGroup, someStart, someColumn, someValue, keys, someWeight);
     }
 
     /** Returns the number of rows in which each column occurs. */

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
+import org.tribuo.Tribuo;
 
 /**
  * Trains a model on labelled rows and checks that the exported model reproduces the trained probabilities. The same
@@ -47,10 +48,7 @@ public final class Fitter {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new TreeMap<>(Map.of(
-                "version.parasift",
-                own.getProperty("version", "unknown"),
-                "version.tribuo",
-                org.tribuo.Tribuo.VERSION));
+        String version = own.getProperty("version", "unknown");
+        return new TreeMap<>(Map.of("version.parasift", version, "version.tribuo", Tribuo.VERSION));
     }
 }

@@ -88,18 +88,16 @@ final class OneVsRest {
 
     private Optional<Solved> solve(boolean[] left, Optional<Solved> from) {
         DualSolver[] solvers = new DualSolver[rows.labels.size() == 2 ? 1 : rows.labels.size()];
-        boolean solved = IntStream.range(0, solvers.length)
-                        .parallel()
-                        .map(p -> {
-                            double[] start = from.isPresent()
-                                    ? from.get().solvers[p].dual.clone()
-                                    : new double[rows.size()];
-                            solvers[p] = solver(p, left, start);
-                            return solvers[p].solve() ? 1 : 0;
-                        })
-                        .sum()
-                == solvers.length;
-        return solved ? Optional.of(new Solved(solvers)) : Optional.empty();
+        int solved = IntStream.range(0, solvers.length)
+                .parallel()
+                .map(p -> {
+                    double[] start =
+                            from.isPresent() ? from.get().solvers[p].dual.clone() : new double[rows.size()];
+                    solvers[p] = solver(p, left, start);
+                    return solvers[p].solve() ? 1 : 0;
+                })
+                .sum();
+        return solved == solvers.length ? Optional.of(new Solved(solvers)) : Optional.empty();
     }
 
     private DualSolver solver(int problem, boolean[] left, double[] start) {

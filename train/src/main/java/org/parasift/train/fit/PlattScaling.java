@@ -1,5 +1,6 @@
 package org.parasift.train.fit;
 
+import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
 
 /**
@@ -22,10 +23,7 @@ public final class PlattScaling {
 
     /** Fits the slope and intercept without checking the slope's sign. */
     static double[] line(double[] margin, boolean[] truth) {
-        int positive = 0;
-        for (boolean one : truth) {
-            positive += one ? 1 : 0;
-        }
+        long positive = IntStream.range(0, truth.length).filter(i -> truth[i]).count();
         double high = (positive + 1.0) / (positive + 2.0);
         double low = 1.0 / (truth.length - positive + 2.0);
         double slope = 0;

@@ -90,26 +90,23 @@ final class SolverMatrix {
      * ones and keep a weight of 0. Columns unique to one row come last.
      */
     private static int[] byFrequency(int[] frequency) {
-        int most = 1;
+        int max = Arrays.stream(frequency).reduce(1, Math::max);
+        int[] next = new int[max + 2];
         for (int of : frequency) {
-            most = Math.max(most, of);
-        }
-        int[] next = new int[most + 2];
-        for (int of : frequency) {
-            next[rank(of, most) + 1]++;
+            next[rank(of, max) + 1]++;
         }
         for (int i = 1; i < next.length; i++) {
             next[i] += next[i - 1];
         }
         int[] place = new int[frequency.length];
         for (int c = 0; c < place.length; c++) {
-            place[c] = next[rank(frequency[c], most)]++;
+            place[c] = next[rank(frequency[c], max)]++;
         }
         return place;
     }
 
-    private static int rank(int frequency, int most) {
-        return frequency > 1 ? most - frequency : most - 1 + frequency;
+    private static int rank(int frequency, int max) {
+        return frequency > 1 ? max - frequency : max - 1 + frequency;
     }
 
     double weight(int row) {

@@ -1,5 +1,6 @@
 package org.parasift.train.fit;
 
+import java.util.Arrays;
 import java.util.List;
 import org.parasift.classify.Link;
 import org.parasift.classify.TextScores;
@@ -73,10 +74,7 @@ public final class TextScoreFitter {
      * @throws IllegalStateException if the solver does not converge
      */
     public Score fit(int[] chosen, long seed) {
-        int second = 0;
-        for (int row : chosen) {
-            second += rows.label[row];
-        }
+        int second = Arrays.stream(chosen).map(row -> rows.label[row]).sum();
         if (second == 0 || second == chosen.length) {
             throw new TooFewRowsException(second + " of " + chosen.length + " rows are " + rows.labels.get(1)
                     + " (expected some of both labels)");
@@ -84,8 +82,7 @@ public final class TextScoreFitter {
         FeatureMatrix some = rows.subset(chosen);
         double[] rarity = byRarity ? some.rarity() : new double[0];
         LinearFit fitted = LinearTrainer.train(trainer, byRarity ? some.times(rarity) : some, seed);
-        // Log-odds are the difference of two softmax scores, but half of that of two opposite one-vs-rest
-        // scores.
+        // Log-odds are the difference of two softmax scores, or half the difference of two one-vs-rest scores.
         double part = fitted.link == Link.ONE_VS_REST ? 0.5 : 1;
         double[] weights = new double[rows.columns()];
         for (int c = 0; c < weights.length; c++) {
@@ -112,15 +109,15 @@ public final class TextScoreFitter {
 
     /** Combines trained scores into one weight table, omitting features whose weights are all zero. */
     public static TextScores together(List<Score> scores) {
-        KeyNumbers weighty = new KeyNumbers();
+        KeyNumbers nonZero = new KeyNumbers();
         for (Score score : scores) {
             for (int i = 0; i < score.keys.length; i++) {
                 if (score.weights[i] != 0) {
-                    weighty.number(score.keys[i]);
+                    nonZero.number(score.keys[i]);
                 }
             }
         }
-        long[] keys = weighty.sorted();
+        long[] keys = nonZero.sorted();
         double[] weights = new double[keys.length * scores.size()];
         for (int s = 0; s < scores.size(); s++) {
             Score score = scores.get(s);

@@ -13,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import libsvm.svm;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
@@ -29,6 +31,10 @@ import org.tribuo.classification.Label;
  */
 public final class TrainerConfig {
     private static final String DEFAULT_NAME = "trainer";
+
+    /** Held here because {@code java.util.logging} forgets the level of a logger that nothing refers to. */
+    private static final List<Logger> LOGGERS =
+            List.of(Logger.getLogger("org.tribuo"), Logger.getLogger("com.oracle.labs.mlrg.olcut"));
 
     private final Path file;
     private final String component;
@@ -50,7 +56,9 @@ public final class TrainerConfig {
             String found = Files.exists(file) ? "unsupported file type" : "no such file";
             throw new InputException(file.toString(), 0, found, "an OLCUT configuration ending in .xml or .json");
         }
-        TribuoLogging.silence();
+        // Tribuo and OLCUT log every epoch and print a stack trace before they throw. Keep any level that is already
+        // set.
+        LOGGERS.stream().filter(logger -> logger.getLevel() == null).forEach(logger -> logger.setLevel(Level.OFF));
         ConfigurationManager.addFileFormatFactory(new JsonConfigFactory());
         try (ConfigurationManager manager = open(file)) {
             return new TrainerConfig(file, findTrainer(file, manager));
