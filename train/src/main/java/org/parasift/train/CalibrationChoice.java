@@ -46,10 +46,9 @@ record CalibrationChoice(
     }
 
     /**
-     * Selects a calibration.
+     * Selects a calibration from the out-of-fold predictions of each fold, with labels in the order of the
+     * probabilities.
      *
-     * @param heldOut the out-of-fold predictions of each fold
-     * @param labels the labels, in the order of the probabilities
      * @param wanted a method, which is used if the data allows it, or automatic selection
      * @param constant whether a fold had no model because it held all rows of a label
      */

@@ -59,12 +59,7 @@ public final class FineTuneRun {
         }
     }
 
-    /**
-     * Holds the outcome.
-     *
-     * @param training the chosen model, its scores and its files
-     * @param selection the scores of all candidates
-     */
+    /** The chosen model with its scores and files, and the scores of all candidates. */
     public record Result(TrainRun.Result training, ModelSelection selection) {}
 
     private FineTuneRun(Corpus corpus, TrainRun.Settings settings, Base base) {
@@ -79,25 +74,17 @@ public final class FineTuneRun {
                 .allMatch(row -> ids.contains(row.article().id()));
     }
 
-    /**
-     * Checks whether data is suitable for fine-tuning.
-     *
-     * @param corpus the labelled data
-     * @return whether it consists of articles labelled {@code on-topic} and {@code spam}
-     */
+    /** Returns whether data can be fine-tuned on: articles labelled {@code on-topic} and {@code spam}. */
     public static boolean supports(Corpus corpus) {
         return !corpus.plain() && corpus.labels().equals(LABELS);
     }
 
     /**
-     * Trains both candidates and writes the better one with its manifest and metrics.
+     * Trains both candidates on {@linkplain #supports supported} data and writes the better one with its manifest and
+     * metrics.
      *
-     * @param corpus data that this class {@linkplain #supports supports}
      * @param settings the folds, seed and output; the trainer, recipe and calibration apply to the model from scratch
-     * @param base the model to fine-tune
      * @param progress receives the steps, and the folds of the chosen model
-     * @return the chosen model and the comparison
-     * @throws IOException if writing fails
      */
     public static Result run(Corpus corpus, TrainRun.Settings settings, Base base, TrainRun.Progress progress)
             throws IOException {

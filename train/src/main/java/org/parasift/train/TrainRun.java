@@ -65,15 +65,8 @@ public final class TrainRun {
             CalibrationMethod calibration,
             Path output) {
         /**
-         * Creates settings with folds by article, all features and automatic calibration.
-         *
-         * @param data a labelled file, or a folder of articles with labels.csv
-         * @param columns the column names
-         * @param lenient whether malformed UTF-8 is replaced and counted
-         * @param recipe the features; if empty, the default for articles or single texts
-         * @param trainer the learning algorithm
-         * @param seed the random seed
-         * @param output the model file
+         * Creates settings with folds by article, all features and automatic calibration. See {@link Settings} for the
+         * rest.
          */
         public Settings(
                 Path data,
@@ -86,23 +79,12 @@ public final class TrainRun {
             this(data, columns, lenient, recipe, trainer, seed, false, 0, CalibrationMethod.AUTO, output);
         }
 
-        /**
-         * Creates the default settings.
-         *
-         * @param data a labelled file, or a folder of articles with labels.csv
-         * @param output the model file
-         * @return the settings
-         */
+        /** Creates the default settings for a labelled file or a folder of articles, and an output model file. */
         public static Settings of(Path data, Path output) {
             return new Settings(data, CsvColumns.USUAL, false, Optional.empty(), TrainerSpec.USUAL, 1, output);
         }
 
-        /**
-         * Replaces the trainer and the recipe.
-         *
-         * @param best the candidate to use
-         * @return a copy
-         */
+        /** Returns a copy with a candidate's trainer and recipe. */
         public Settings with(Choice.Candidate best) {
             return new Settings(
                     data,
@@ -139,36 +121,19 @@ public final class TrainRun {
     /** Receives progress and the results of each fold. */
     @FunctionalInterface
     public interface Progress {
-        /**
-         * Reports that a step begins.
-         *
-         * @param what a description of the step
-         * @param done the number of finished steps
-         * @param of the total number of steps
-         */
+        /** Reports that the step described by {@code what} begins, after {@code done} steps out of {@code of}. */
         void step(String what, int done, int of);
 
         /**
-         * Reports a scored fold.
-         *
-         * @param model the model fitted on the other folds; empty if they have only one label
-         * @param predictions its predictions for the fold
+         * Reports a fold's predictions and the model fitted on the other folds, which is empty if they have only one
+         * label.
          */
         default void fold(Optional<Model> model, List<Prediction> predictions) {}
     }
 
     /**
-     * Holds the outcome of a run.
-     *
-     * @param corpus the training data
-     * @param split the cross-validation folds
-     * @param evaluation the scores on held-out folds
-     * @param predictions the out-of-fold predictions behind the scores
-     * @param model the model fitted on all rows
-     * @param warnings caveats about the scores
-     * @param modelFile the written model
-     * @param manifestFile the written manifest
-     * @param metricsFile the written metrics
+     * The outcome of a run: the training data and its folds, the scores and the out-of-fold predictions behind them,
+     * the model fitted on all rows, caveats about the scores, and the files written.
      */
     public record Result(
             Corpus corpus,
@@ -188,64 +153,33 @@ public final class TrainRun {
     }
 
     /**
-     * Returns the default recipe. Single texts use tf-idf, which raises held-out accuracy on AG News from 0.88 to 0.91.
-     *
-     * @param plain whether the rows are single texts instead of paragraphs of articles
-     * @return the recipe
+     * Returns the default recipe for single texts ({@code plain}) or for paragraphs of articles. Single texts use
+     * tf-idf, which raises held-out accuracy on AG News from 0.88 to 0.91.
      */
     public static FeatureRecipe usualRecipe(boolean plain) {
         return plain ? FeatureRecipe.texts().with(Weighting.TFIDF) : FeatureRecipe.articles();
     }
 
-    /**
-     * Reads the data and trains a model.
-     *
-     * @param settings the data, method and output
-     * @return the model and its scores
-     * @throws InputException if the data is invalid
-     * @throws IOException if reading or writing fails
-     */
+    /** Reads the data and trains a model. Throws {@link InputException} if the data is invalid. */
     public static Result run(Settings settings) throws IOException {
         return run(settings, (what, done, of) -> {});
     }
 
-    /**
-     * Reads the data and trains a model, reporting progress.
-     *
-     * @param settings the data, method and output
-     * @param progress receives the steps and folds
-     * @return the model and its scores
-     * @throws InputException if the data is invalid
-     * @throws IOException if reading or writing fails
-     */
+    /** Like {@link #run(Settings)}, but reports the steps and folds to {@code progress}. */
     public static Result run(Settings settings, Progress progress) throws IOException {
         progress.step("reading", 0, 1);
         TrainingOutput.requireFile(settings.output());
         return run(CorpusReader.read(settings.data(), settings.columns(), settings.lenient()), settings, progress);
     }
 
-    /**
-     * Trains a model on data that has already been read.
-     *
-     * @param data the labelled data, used instead of the settings' path
-     * @param settings the method and output
-     * @param progress receives the steps and folds
-     * @return the model and its scores
-     * @throws IOException if writing fails
-     */
+    /** Trains a model on data that has already been read, ignoring the settings' data path. */
     public static Result run(Corpus data, Settings settings, Progress progress) throws IOException {
         return run(data, settings, Optional.empty(), progress);
     }
 
     /**
-     * Trains a model with settings that were selected on the same data, and records the alternatives in the manifest.
-     *
-     * @param data the labelled data, used instead of the settings' path
-     * @param settings the method and output
-     * @param choice the candidates that were compared, if any
-     * @param progress receives the steps and folds
-     * @return the model and its scores
-     * @throws IOException if writing fails
+     * Trains a model with settings that were selected on the same data, and records the compared candidates, if any, in
+     * the manifest. Uses {@code data} instead of the settings' data path.
      */
     public static Result run(Corpus data, Settings settings, Optional<Choice> choice, Progress progress)
             throws IOException {
@@ -285,11 +219,8 @@ public final class TrainRun {
     }
 
     /**
-     * Cross-validates by site, to estimate performance on sites that are not in the training data.
-     *
-     * @param corpus the labelled data
-     * @param settings the trainer, recipe and seed
-     * @return the scores; empty unless the data has articles from several sites and the settings hold out articles
+     * Cross-validates by site, to estimate performance on sites that are not in the training data. The result is empty
+     * unless the data has articles from several sites and the settings hold out articles.
      */
     public static Optional<Scores> onUnseenSites(Corpus corpus, Settings settings) {
         return siteSplit(corpus, settings)

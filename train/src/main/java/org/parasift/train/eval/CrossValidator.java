@@ -27,12 +27,7 @@ public record CrossValidator(int threads) {
         }
     }
 
-    /**
-     * The outcome of one fold.
-     *
-     * @param model the model fitted on the other folds, if there is one
-     * @param predictions the predictions for the held-out rows
-     */
+    /** The model fitted on the other folds, if there is one, and the predictions for the held-out rows. */
     public record Fold(Optional<Model> model, List<Prediction> predictions) {
         /** Scores a model on held-out rows. The predicted label is the most probable one. */
         public static Fold of(Model model, List<String> labels, List<Example> test) {
@@ -56,26 +51,14 @@ public record CrossValidator(int threads) {
         return rows.stream().anyMatch(row -> !row.label().equals(rows.get(0).label()));
     }
 
-    /**
-     * Runs every fold.
-     *
-     * @param folds the number of folds
-     * @param fold computes the result for a fold index; called from several threads
-     * @return the results, in order
-     */
+    /** Calls {@code fold} with each fold index, from several threads, and returns the results in order. */
     public <T> List<T> map(int folds, IntFunction<T> fold) {
         List<T> results = new ArrayList<>();
         run(folds, fold, first -> {}, results::add);
         return results;
     }
 
-    /**
-     * Runs every fold and keeps only the predictions, so that each model can be collected early.
-     *
-     * @param folds the number of folds
-     * @param fold fits and scores the fold with an index; called from several threads
-     * @return the predictions of all folds, in order
-     */
+    /** Like {@link #map}, but keeps only the predictions, so that each model can be garbage-collected early. */
     public List<Prediction> predictions(int folds, IntFunction<Fold> fold) {
         return map(folds, index -> fold.apply(index).predictions()).stream()
                 .flatMap(List::stream)
@@ -83,12 +66,8 @@ public record CrossValidator(int threads) {
     }
 
     /**
-     * Runs every fold and reports on the calling thread.
-     *
-     * @param folds the number of folds
-     * @param fold computes the result for a fold index; called from several threads
-     * @param begins receives the first index of each batch of parallel folds
-     * @param done receives the results, in order
+     * Calls {@code fold} with each fold index, from several threads. On the calling thread, {@code begins} receives the
+     * first index of each batch of parallel folds, and {@code done} the results in order.
      */
     public <T> void run(int folds, IntFunction<T> fold, IntConsumer begins, Consumer<T> done) {
         for (int first = 0; first < folds; first += threads) {

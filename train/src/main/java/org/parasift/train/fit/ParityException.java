@@ -11,11 +11,7 @@ import java.util.function.Supplier;
 public final class ParityException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /**
-     * Creates the exception.
-     *
-     * @param message the row, the label and both probabilities
-     */
+    /** Creates an exception whose message gives the row, the label and both probabilities. */
     public ParityException(String message) {
         super(message);
     }
