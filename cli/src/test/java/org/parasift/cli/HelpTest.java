@@ -143,13 +143,13 @@ class HelpTest {
                 .contains("complete -c parasift -n '__fish_use_subcommand' -f -a classify"
                         + " -d 'Writes a prediction for every paragraph'")
                 .anyMatch(line -> line.startsWith("complete -c parasift -n '__fish_seen_subcommand_from classify' -l to"
-                        + " -x -a 'csv jsonl text labels' -d 'csv, jsonl, text, or labels"))
+                        + " -x -a 'csv jsonl text labels tsv json' -d 'csv, tsv, jsonl, json, text, or labels"))
                 .allMatch(line -> line.startsWith("complete -c parasift -n '") && line.endsWith("'"));
         Path fish = Path.of("/usr/bin/fish");
         if (Files.isExecutable(fish)) {
             Path file = Files.writeString(root.resolve("parasift.fish"), script);
             String ask = "source '" + file + "'; complete -C 'parasift classify --to j'";
-            assertThat(process(List.of(fish.toString(), "-c", ask)).out()).startsWith("jsonl");
+            assertThat(process(List.of(fish.toString(), "-c", ask)).out()).contains("jsonl");
         }
     }
 

@@ -16,7 +16,7 @@ import org.parasift.train.corpus.InputException;
 
 /** Runs as many batches at once as the executors that are currently registered can use. */
 final class Batches {
-    private static final int MOST = 256;
+    private static final int MAX_RUNNING = 256;
 
     private Batches() {}
 
@@ -29,7 +29,7 @@ final class Batches {
             int finished = 0;
             while (finished < batches.size()) {
                 // A backlog of tasks keeps cores busy between batches and makes dynamic allocation request executors.
-                int wanted = Math.min(MOST, 2 + 2 * cores.getAsInt() / tasksPerBatch);
+                int wanted = Math.min(MAX_RUNNING, 2 + 2 * cores.getAsInt() / tasksPerBatch);
                 while (started.size() < Math.min(batches.size(), finished + wanted)) {
                     started.add(service.submit(batches.get(started.size())));
                 }

@@ -1,6 +1,8 @@
 package org.parasift.spark;
 
 import java.util.Iterator;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
@@ -8,61 +10,43 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.parasift.io.document.Document;
 
 /** Produces one output row per record of a task, and submits the task's report after the last one. */
-abstract class ClassifiedRows<T> implements Iterator<Row> {
+final class ClassifiedRows {
     final TaskReport report = new TaskReport();
-    private final Iterator<T> records;
     private final RowClassifier classifier;
     private final CollectionAccumulator<TaskReport> reports;
-    private boolean reported;
 
-    ClassifiedRows(Iterator<T> records, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
-        this.records = records;
+    ClassifiedRows(Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         this.classifier = new RowClassifier(model.value().cleaner());
         this.reports = reports;
     }
 
-    /** Converts a record to an article or a failure. */
-    abstract Document document(T record);
-
-    /** Returns the input values that pass through unchanged. */
-    abstract Object[] others(T record, Document document);
-
-    /** Returns an article's site. */
-    String site(T record, Document.Text text) {
-        return text.site();
+    /** Converts records lazily; {@code end} can add final notices to the report. */
+    <T> Iterator<Row> of(Iterator<T> records, Function<T, Row> convert, Runnable end) {
+        // The second stream is reached only when the first is exhausted, and yields no row.
+        return Stream.concat(
+                        SliceReader.stream(records).map(convert),
+                        Stream.of(report).<Row>mapMulti((last, rows) -> {
+                            end.run();
+                            reports.add(last);
+                        }))
+                .iterator();
     }
 
-    /** Returns the title of an article, or an empty string. */
-    String title(T record, Document.Text text) {
-        return text.title();
-    }
-
-    /** Adds final notices to the report. */
-    void end() {}
-
-    @Override
-    public final boolean hasNext() {
-        boolean more = records.hasNext();
-        if (!more && !reported) {
-            reported = true;
-            end();
-            reports.add(report);
-        }
-        return more;
-    }
-
-    @Override
-    public final Row next() {
-        T record = records.next();
+    /** Returns a record's row: its id and text, the input values that pass through, and the results. */
+    Row row(
+            Document document,
+            Object[] others,
+            Function<Document.Text, String> site,
+            Function<Document.Text, String> title) {
         report.add();
-        Document document = document(record);
-        Object[] others = others(record, document);
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] results;
-        String wrong = wrong(document);
+        String wrong = document instanceof Document.Text text
+                ? unpairedSurrogate(text.article().text())
+                : ((Document.Failed) document).reason();
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            results = classifier.classify(text, () -> site(record, text), () -> title(record, text));
+            results = classifier.classify(text, () -> site.apply(text), () -> title.apply(text));
         } else {
             report.fail(wrong);
             results = RowClassifier.failed(wrong);
@@ -73,10 +57,13 @@ abstract class ClassifiedRows<T> implements Iterator<Row> {
         return RowFactory.create(values);
     }
 
-    /** Returns why a record cannot be used, or an empty string. */
-    private static String wrong(Document document) {
-        return document instanceof Document.Text text
-                ? Surrogates.wrong(text.article().text())
-                : ((Document.Failed) document).reason();
+    /** Describes an unpaired surrogate, which Spark's UTF-8 columns cannot hold, or returns an empty string. */
+    private static String unpairedSurrogate(String text) {
+        for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
+            if (text.codePointAt(i) >= Character.MIN_SURROGATE && text.codePointAt(i) <= Character.MAX_SURROGATE) {
+                return "half of a surrogate pair at char " + i + " (expected text that UTF-8 can hold)";
+            }
+        }
+        return "";
     }
 }

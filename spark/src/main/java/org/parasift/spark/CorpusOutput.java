@@ -1,6 +1,5 @@
 package org.parasift.spark;
 
-import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +24,7 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.cli.command.ModelOption;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -144,9 +144,7 @@ final class CorpusOutput {
 
     /** Stores the model that classifies the corpus. It is kept for use on the command line. */
     void model(Model model) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        ModelFile.write(model, bytes);
-        write(new Path(folder, MODEL), bytes.toByteArray());
+        write(new Path(folder, MODEL), ModelOption.bytes(model));
     }
 
     /** Returns the counts of a batch that has been written, or empty if it must be processed. */

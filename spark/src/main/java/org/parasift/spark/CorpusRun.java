@@ -23,6 +23,7 @@ import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +164,7 @@ final class CorpusRun {
                 ? tables.reading(() -> SiteLines.recurring(tables.lines(slices, columns, model, reports()), plain))
                 : SiteLines.recurring(
                         spark.createDataFrame(
-                                context.parallelize(slices, slices.size()).flatMap(new LineRows(reader, model)),
+                                context.parallelize(slices, slices.size()).flatMap(RecordRows.lines(reader, model)),
                                 SiteLines.COLUMNS),
                         plain);
         Model remembering = plain.with(plain.knowledge().adding(recurring));
@@ -225,7 +226,7 @@ final class CorpusRun {
     /** Reads records with the command line's readers. */
     private Dataset<Row> rows(List<Slice> slices, StructType members, CollectionAccumulator<TaskReport> reports) {
         Dataset<Row> records = spark.createDataFrame(
-                context.parallelize(slices, slices.size()).flatMap(new RecordRows(reader, model, reports)),
+                context.parallelize(slices, slices.size()).flatMap(RecordRows.classified(reader, model, reports)),
                 RecordRows.COLUMNS);
         if (members.length() > 0) {
             records = records.withColumn("members", functions.from_json(functions.col("members"), members));
@@ -241,21 +242,17 @@ final class CorpusRun {
 
     /** Infers the columns of JSON objects and tables. Reads all objects, and one row of each table. */
     private StructType members(List<Slice> slices) {
-        JavaRDD<String> members = context.parallelize(slices, slices.size()).flatMap(new Members(reader));
-        StructType found = typesOfLines(slices).orElseGet(() -> {
-            return spark.read()
-                    .json(spark.createDataset(members.rdd(), Encoders.STRING()))
-                    .schema();
-        });
+        JavaRDD<String> members = RecordRows.objects(context.parallelize(slices, slices.size()), reader);
+        StructType found = typesOfLines(slices).orElseGet(() -> spark.read()
+                .json(spark.createDataset(members.rdd(), Encoders.STRING()))
+                .schema());
         return withoutReplaced(ExactNumbers.preserve(found, members));
     }
 
     private StructType withoutReplaced(StructType columns) {
-        StructType others = new StructType();
-        for (var column : columns.fields()) {
-            others = RowClassifier.replaces(options, column.name()) ? others : others.add(column);
-        }
-        return others;
+        return new StructType(Stream.of(columns.fields())
+                .filter(column -> !RowClassifier.replaces(options, column.name()))
+                .toArray(StructField[]::new));
     }
 
     /** Uses Spark's faster schema inference, for files that were split at lines with one object each. */
@@ -266,17 +263,9 @@ final class CorpusRun {
         // A longer line is a failed record, and may not fit in memory.
         StructType found = spark.read()
                 .option(LineRecordReader.MAX_LINE_LENGTH, options.largestRecord())
-                .json(files(slices))
+                .json(Slice.filesOf(slices).map(SliceReader::pattern).toArray(String[]::new))
                 .schema();
         boolean broken = List.of(found.fieldNames()).contains(spark.conf().get("spark.sql.columnNameOfCorruptRecord"));
         return broken ? Optional.empty() : Optional.of(found);
-    }
-
-    private static String[] files(List<Slice> slices) {
-        return slices.stream()
-                .flatMap(slice -> slice.files().stream())
-                .distinct()
-                .map(SliceReader::pattern)
-                .toArray(String[]::new);
     }
 }

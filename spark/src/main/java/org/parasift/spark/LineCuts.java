@@ -4,6 +4,7 @@ import com.esotericsoftware.kryo.DefaultSerializer;
 import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -136,16 +137,9 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     /** Returns whether a line is a complete object. */
     private boolean isObject(String file, long start) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        try (InputStream in = reader.open(Slice.part(file, start, start + LONGEST, 1))) {
-            byte[] buffer = new byte[1 << 13];
-            for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
-                for (int i = 0; i < read; i++) {
-                    if (buffer[i] == '\n') {
-                        line.write(buffer, 0, i);
-                        return isObject(line.toByteArray());
-                    }
-                }
-                line.write(buffer, 0, read);
+        try (InputStream in = new BufferedInputStream(reader.open(Slice.part(file, start, start + LONGEST, 1)))) {
+            for (int b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
+                line.write(b);
             }
         }
         return line.size() < LONGEST && isObject(line.toByteArray());

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.SparkThrowable;
 import org.apache.spark.api.java.JavaSparkContext;
@@ -58,7 +57,7 @@ final class ParquetCorpus {
         this.spark = spark;
         this.options = options;
         this.folders = folders;
-        List<String> files = files(slices).toList();
+        List<String> files = Slice.filesOf(slices).toList();
         Map<String, ParquetColumns.Kind> kinds = new HashMap<>();
         List<ParquetFooter> footers = List.of();
         for (int i = 0; i < files.size(); i++) {
@@ -163,16 +162,21 @@ final class ParquetCorpus {
             CollectionAccumulator<TaskReport> reports) {
         List<Dataset<Row>> classified = new ArrayList<>();
         tables(slices, all).forEach((types, rows) -> {
-            ParquetRows classify = rowMapper(all, types, model, reports);
-            classified.add(rows.mapPartitions(classify, Encoders.row(classify.result())));
+            ParquetRows mapper = rowMapper(all, types, model, reports);
+            classified.add(rows.mapPartitions(mapper, Encoders.row(mapper.result())));
         });
-        List<Document> failed = new ArrayList<>();
-        files(slices)
-                .filter(damaged::containsKey)
-                .forEach(file -> failed.add(
-                        new Document.Failed(ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, ""))));
-        if (!failed.isEmpty()) {
-            classified.add(failed(failed, rowMapper(all, all, model, reports).result(), model, reports));
+        if (Slice.filesOf(slices).anyMatch(damaged::containsKey)) {
+            StructType result = rowMapper(all, all, model, reports).result();
+            Object[] others = new Object[result.length() - 2 - RowClassifier.COLUMNS.length()];
+            ClassifiedRows failed = new ClassifiedRows(model, reports);
+            List<Row> rows = Slice.filesOf(slices)
+                    .filter(damaged::containsKey)
+                    .map(file ->
+                            new Document.Failed(ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, "")))
+                    .map(failure -> failed.row(failure, others, Document.Text::site, Document.Text::title))
+                    .toList();
+            reports.add(failed.report);
+            classified.add(spark.createDataFrame(rows, result));
         }
         return union(classified);
     }
@@ -204,38 +208,12 @@ final class ParquetCorpus {
         return tables.stream().reduce(Dataset::union).orElseGet(spark::emptyDataFrame);
     }
 
-    /** A row for each file that cannot be read. */
-    private Dataset<Row> failed(
-            List<Document> files,
-            StructType result,
-            Broadcast<SharedModel> model,
-            CollectionAccumulator<TaskReport> reports) {
-        int others = result.length() - 2 - RowClassifier.COLUMNS.length();
-        List<Row> rows = new ArrayList<>();
-        new ClassifiedRows<Document>(files.iterator(), model, reports) {
-            @Override
-            Document document(Document record) {
-                return record;
-            }
-
-            @Override
-            Object[] others(Document record, Document document) {
-                return new Object[others];
-            }
-        }.forEachRemaining(rows::add);
-        return spark.createDataFrame(rows, result);
-    }
-
-    private static Stream<String> files(List<Slice> slices) {
-        return slices.stream().flatMap(slice -> slice.files().stream()).distinct();
-    }
-
     /** Reads files with equal types together, adding each row's file and row number. */
     private Map<StructType, Dataset<Row>> tables(List<Slice> slices, StructType all) {
         Map<StructType, StructType> types = new HashMap<>();
         Map<StructType, List<String>> together = new LinkedHashMap<>();
         Map<StructType, Dataset<Row>> tables = new LinkedHashMap<>();
-        files(slices).filter(own::containsKey).forEach(file -> {
+        Slice.filesOf(slices).filter(own::containsKey).forEach(file -> {
             StructType read = types.computeIfAbsent(own.get(file), unread -> ParquetColumns.read(all, unread));
             String name = SliceReader.pattern(file);
             if (damaged.containsKey(file)) {

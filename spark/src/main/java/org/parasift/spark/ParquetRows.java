@@ -88,44 +88,26 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
 
     @Override
     public Iterator<Row> call(Iterator<Row> rows) {
-        ReadOptions how = options;
-        return new ClassifiedRows<Row>(rows, model, reports) {
-            private final WrittenText texts = new WrittenText(recordOptions(), report.notices);
-
-            @Override
-            Document document(Row row) {
-                return ParquetRows.this.document(row, how, texts);
-            }
-
-            @Override
-            String site(Row row, Document.Text text) {
-                return ParquetRows.this.site(row, text.id());
-            }
-
-            @Override
-            String title(Row row, Document.Text text) {
-                return Title.of(members(row));
-            }
-
-            @Override
-            Object[] others(Row row, Document document) {
-                return IntStream.of(others).mapToObj(i -> value(row, i)).toArray();
-            }
-        };
+        ClassifiedRows output = new ClassifiedRows(model, reports);
+        WrittenText texts = new WrittenText(recordOptions(), output.report.notices);
+        return output.of(
+                rows,
+                row -> output.row(
+                        document(row, texts),
+                        IntStream.of(others).mapToObj(i -> value(row, i)).toArray(),
+                        read -> site(row, read.id()),
+                        read -> Title.of(members(row))),
+                () -> {});
     }
 
-    /** The lines of the articles alone, with the columns of {@link SiteLines}. */
+    /** Returns the lines of the articles, with the columns of {@link SiteLines}. */
     Iterator<Row> lines(Iterator<Row> rows) {
-        ReadOptions how = options;
         WrittenText texts = new WrittenText(recordOptions(), new Notices());
-        return new SiteLines<Row>(rows, model.value().classifier().model()) {
-            @Override
-            void read(Row row) {
-                if (document(row, how, texts) instanceof Document.Text read) {
-                    add(site(row, read.id()), read.article());
-                }
-            }
-        };
+        return SiteLines.of(
+                rows,
+                model.value().classifier().model(),
+                row -> document(row, texts),
+                (row, read) -> site(row, read.id()));
     }
 
     private String site(Row row, String id) {
@@ -170,7 +152,7 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         return file.replaceFirst("\\.parquet$", "");
     }
 
-    private Document document(Row row, ReadOptions how, WrittenText texts) {
+    private Document document(Row row, WrittenText texts) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
@@ -179,14 +161,16 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         String wrong = value == null
                 ? (row.isNullAt(text) ? "column '" + names[text] + "' holds null" : holds(text))
                         + " (expected the text)"
-                : value.length() > how.largestRecord() ? RecordOptions.tooLarge(how.largestRecord()) : misfit(row);
+                : value.length() > options.largestRecord()
+                        ? RecordOptions.tooLarge(options.largestRecord())
+                        : misfit(row);
         if (value == null || !wrong.isEmpty()) {
             return new Document.Failed(name, where + ": " + wrong);
         }
         return Document.of(
                 name,
                 texts.of(value, line),
-                how.whole() || how.wholeRecords(),
+                options.whole() || options.wholeRecords(),
                 where,
                 new Document.Origin(file, "", Format.JSONL, false, "", Optional.empty()).withPageIn(name, value));
     }

@@ -2,8 +2,9 @@ package org.parasift.spark;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.function.FlatMapFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
@@ -13,62 +14,64 @@ import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.io.internal.write.JsonRecords;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.TableRow;
 
-/** Converts each record of a slice to a row: its id, text, other members as JSON, and predictions. */
-final class RecordRows implements FlatMapFunction<Slice, Row> {
-    private static final long serialVersionUID = 1;
-
+/** Converts the records of slices to rows: their id, text, other members as JSON, and predictions. */
+final class RecordRows {
     /** The columns of a row. */
-    static final StructType COLUMNS = columns();
+    static final StructType COLUMNS = RowClassifier.besides(new StructType().add("members", DataTypes.StringType));
 
-    private final SliceReader reader;
-    private final Broadcast<SharedModel> model;
-    private final CollectionAccumulator<TaskReport> reports;
+    private RecordRows() {}
 
-    RecordRows(SliceReader reader, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
-        this.reader = reader;
-        this.model = model;
-        this.reports = reports;
-    }
-
-    private static StructType columns() {
-        StructType columns = new StructType()
-                .add("id", DataTypes.StringType)
-                .add("text", DataTypes.StringType)
-                .add("members", DataTypes.StringType);
-        for (var column : RowClassifier.COLUMNS.fields()) {
-            columns = columns.add(column);
-        }
-        return columns;
-    }
-
-    @Override
-    public Iterator<Row> call(Slice slice) {
-        Documents documents = reader.records(slice);
-        return new ClassifiedRows<Document>(documents, model, reports) {
-            @Override
-            Document document(Document record) {
-                return record;
-            }
-
-            @Override
-            Object[] others(Document record, Document document) {
-                return new Object[] {members(document)};
-            }
-
-            @Override
-            void end() {
-                report.notices.addAll(documents.notices());
-                report.replaced += documents.replaced();
-            }
+    static FlatMapFunction<Slice, Row> classified(
+            SliceReader reader, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
+        return slice -> {
+            Documents documents = reader.records(slice);
+            ClassifiedRows rows = new ClassifiedRows(model, reports);
+            return rows.of(
+                    documents,
+                    document -> rows.row(
+                            document, new Object[] {members(document)}, Document.Text::site, Document.Text::title),
+                    () -> {
+                        rows.report.notices.addAll(documents.notices());
+                        rows.report.replaced += documents.replaced();
+                    });
         };
     }
 
+    /** Yields the lines of a slice's articles, with the columns of {@link SiteLines}. */
+    static FlatMapFunction<Slice, Row> lines(SliceReader reader, Broadcast<SharedModel> model) {
+        return slice -> SiteLines.of(
+                reader.records(slice),
+                model.value().classifier().model(),
+                record -> record,
+                (record, text) -> text.site());
+    }
+
+    /** Returns the JSON objects for schema inference. A table yields only its first row, since all values are strings. */
+    static JavaRDD<String> objects(JavaRDD<Slice> slices, SliceReader reader) {
+        return slices.flatMap(slice -> slice.files().stream().map(slice::only).iterator())
+                .flatMap(file -> {
+                    Documents documents = reader.records(file);
+                    return SliceReader.stream(documents)
+                            .map(document -> {
+                                if (document instanceof Document.Text text
+                                        && !List.of(Format.JSONL, Format.XLSX, Format.XML)
+                                                .contains(text.origin().format())) {
+                                    SliceReader.close(documents);
+                                }
+                                return members(document);
+                            })
+                            .filter(Objects::nonNull)
+                            .iterator();
+                });
+    }
+
     /** Returns a record's JSON object, or null. For a failed record, it is recovered from the bytes if possible. */
-    static @Nullable String members(Document document) {
+    private static @Nullable String members(Document document) {
         if (document instanceof Document.Text text) {
             Document.Origin origin = text.origin();
             return origin.rows().size() == 1 && origin.paragraphs().isEmpty()

@@ -40,14 +40,13 @@ final class RowClassifier {
 
     /** One row per paragraph, with UTF-16 offsets into the article's text; {@code end} is exclusive. */
     static final DataType PARAGRAPHS = DataTypes.createArrayType(
-            DataTypes.createStructType(new StructField[] {
-                column("index", DataTypes.IntegerType),
-                column("start", DataTypes.IntegerType),
-                column("end", DataTypes.IntegerType),
-                column("label", DataTypes.StringType),
-                column("probability", DataTypes.DoubleType),
-                column("decision", DataTypes.StringType)
-            }),
+            new StructType()
+                    .add("index", DataTypes.IntegerType, false)
+                    .add("start", DataTypes.IntegerType, false)
+                    .add("end", DataTypes.IntegerType, false)
+                    .add("label", DataTypes.StringType, false)
+                    .add("probability", DataTypes.DoubleType, false)
+                    .add("decision", DataTypes.StringType, false),
             false);
 
     /** The columns that {@link #classify} and {@link #failed} fill. */
@@ -72,10 +71,6 @@ final class RowClassifier {
 
     RowClassifier(ArticleCleaner cleaner) {
         this.cleaner = cleaner;
-    }
-
-    private static StructField column(String name, DataType type) {
-        return DataTypes.createStructField(name, type, false);
     }
 
     /** Returns the output schema: id, text, the other input columns, then the results. */

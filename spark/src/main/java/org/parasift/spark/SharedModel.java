@@ -1,13 +1,13 @@
 package org.parasift.spark;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
 import org.apache.hadoop.fs.Path;
+import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +15,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.io.internal.markup.MarkupChoice;
 
@@ -65,10 +66,8 @@ final class SharedModel implements Serializable {
     /** Broadcasts a model, the settings for web pages and the exemptions from the topic filter. */
     static Broadcast<SharedModel> of(Model model, MarkupChoice pages, Rescue rescue, SparkSession spark) {
         try {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            ModelFile.write(model, bytes);
-            return org.apache.spark.api.java.JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(bytes.toByteArray(), model, pages, rescue));
+            return JavaSparkContext.fromSparkContext(spark.sparkContext())
+                    .broadcast(new SharedModel(ModelOption.bytes(model), model, pages, rescue));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

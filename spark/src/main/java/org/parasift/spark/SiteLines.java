@@ -1,8 +1,9 @@
 package org.parasift.spark;
 
-import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
@@ -15,7 +16,7 @@ import org.parasift.classify.Model;
 import org.parasift.features.FeatureFamily;
 import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
-import org.parasift.text.Article;
+import org.parasift.io.document.Document;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.adapt.StoryLines;
 import org.parasift.train.corpus.InputException;
@@ -24,7 +25,7 @@ import org.parasift.train.corpus.InputException;
  * Counts the stories of a site in which each line appears. Lines and stories are hashed, and the result does not depend on record
  * order or partitioning.
  */
-abstract class SiteLines<T> implements Iterator<Row> {
+final class SiteLines {
     /** The schema of the counted rows. */
     static final StructType COLUMNS = new StructType()
             .add("site", DataTypes.LongType)
@@ -32,41 +33,27 @@ abstract class SiteLines<T> implements Iterator<Row> {
             .add("line", DataTypes.LongType);
 
     /** The number of most frequent lines that are kept, which take 32 MB in the model. */
-    private static final int MOST = 2_000_000;
+    private static final int MAX_LINES = 2_000_000;
 
-    private final Iterator<T> records;
-    private final Tokenizer tokenizer;
-    private final Page page = new Page();
-    private final ArrayDeque<Row> ahead = new ArrayDeque<>();
+    private SiteLines() {}
 
-    /** Returns the lines in the form that a model stores. */
-    SiteLines(Iterator<T> records, Model model) {
-        this.records = records;
-        this.tokenizer = Tokenizer.with(model.recipe().tailorings());
-    }
-
-    /** Adds the article of a record if it has one. */
-    abstract void read(T record);
-
-    final void add(String site, Article article) {
-        StoryLines lines = StoryLines.of(article, page, tokenizer);
-        long key = LineMemory.siteKey(site);
-        for (long line : lines.lines()) {
-            ahead.add(RowFactory.create(key, lines.story(), line));
-        }
-    }
-
-    @Override
-    public final boolean hasNext() {
-        while (ahead.isEmpty() && records.hasNext()) {
-            read(records.next());
-        }
-        return !ahead.isEmpty();
-    }
-
-    @Override
-    public final Row next() {
-        return ahead.remove();
+    /** Returns a row for each line of the records' articles, in the form that the model stores. */
+    static <T> Iterator<Row> of(
+            Iterator<T> records,
+            Model model,
+            Function<T, Document> document,
+            BiFunction<T, Document.Text, String> site) {
+        Tokenizer tokenizer = Tokenizer.with(model.recipe().tailorings());
+        Page page = new Page();
+        return SliceReader.stream(records)
+                .<Row>mapMulti((record, rows) -> {
+                    if (document.apply(record) instanceof Document.Text text) {
+                        StoryLines lines = StoryLines.of(text.article(), page, tokenizer);
+                        long key = LineMemory.siteKey(site.apply(record, text));
+                        lines.lines().forEach(line -> rows.accept(RowFactory.create(key, lines.story(), line)));
+                    }
+                })
+                .iterator();
     }
 
     /**
@@ -109,7 +96,7 @@ abstract class SiteLines<T> implements Iterator<Row> {
                         functions.sum("stories").as("stories"),
                         functions.count("*").as("sites"))
                 .orderBy(functions.col("stories").desc(), functions.col("line"), functions.col("site"))
-                .limit(MOST)
+                .limit(MAX_LINES)
                 .orderBy("line", "site")
                 .collectAsList();
         return LineMemory.of(

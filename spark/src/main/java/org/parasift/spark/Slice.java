@@ -6,6 +6,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The input of one task and one output file: several files, or part of one.
@@ -21,7 +22,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     private static final long LARGEST = 64L << 20;
 
     /** Even a small corpus gets this many slices, so that several cores have work. */
-    private static final int LEAST = 16;
+    private static final int MIN_SLICES = 16;
 
     private static final long SMALLEST = 1 << 20;
 
@@ -31,7 +32,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
     /** Returns the slice size for a corpus. It does not depend on the cluster, so neither does the output. */
     static long size(List<CorpusFile> files) {
         long all = files.stream().mapToLong(CorpusFile::length).sum();
-        return Math.max(SMALLEST, Math.min(LARGEST, all / LEAST));
+        return Math.max(SMALLEST, Math.min(LARGEST, all / MIN_SLICES));
     }
 
     /**
@@ -63,12 +64,14 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
         return slices;
     }
 
-    /** Whole files. */
+    static Stream<String> filesOf(List<Slice> slices) {
+        return slices.stream().flatMap(slice -> slice.files().stream()).distinct();
+    }
+
     static Slice whole(List<String> files) {
         return new Slice(new ArrayList<>(files), 0, Long.MAX_VALUE, 0);
     }
 
-    /** A part of a file. */
     static Slice part(String file, long from, long to, long firstLine) {
         return new Slice(new ArrayList<>(List.of(file)), from, to, firstLine);
     }
@@ -78,7 +81,6 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
         return new Slice(new ArrayList<>(List.of(file)), from, to, firstLine);
     }
 
-    /** Whether it is a part of a file. */
     boolean isPart() {
         return firstLine > 0;
     }

@@ -102,7 +102,9 @@ public final class ArticleOutcomes {
         if (offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0))) {
             long kept = offTopic - offTopicDropped;
             console.complain(Figures.count(offTopic, "article") + " off-topic"
-                    + model.topicModel().map(topic -> " (not about " + topic.name() + ")").orElse("") + ": "
+                    + model.topicModel()
+                            .map(topic -> " (not about " + topic.name() + ")")
+                            .orElse("") + ": "
                     + Figures.grouped(offTopicDropped) + (skipped ? " left out" : " emptied")
                     + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
                     + (offTopicDropped == 0 || !model.judgesSubject()

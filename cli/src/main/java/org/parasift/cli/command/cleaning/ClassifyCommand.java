@@ -2,29 +2,15 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.OutputOptions;
-import org.parasift.cli.command.options.RescueOptions;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
-import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Writes a prediction for every paragraph. */
@@ -38,16 +24,7 @@ import picocli.CommandLine.Option;
                   parasift classify article.txt --to text -m model/parasift.psm
                   parasift classify texts.txt --from lines --to labels -o labels.txt
                   parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --resume""")
-public final class ClassifyCommand extends BaseCommand {
-    @Mixin
-    private final InputOptions input = new InputOptions();
-
-    @Mixin
-    private final ModelOption model = new ModelOption();
-
-    @Mixin
-    private final MarkupOptions markup = new MarkupOptions();
-
+public final class ClassifyCommand extends ArticleCommand {
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
@@ -55,56 +32,34 @@ public final class ClassifyCommand extends BaseCommand {
                     "csv, tsv, jsonl, json, text, or labels: one label per line (default: from the suffix of -o, otherwise csv).")
     private PredictionFormat to = PredictionFormat.CSV;
 
-    @Mixin
-    private final PhraseOptions phrases = new PhraseOptions();
-
-    @Mixin
-    private final RescueOptions rescueOptions = new RescueOptions();
-
-    @Mixin
-    private final OutputOptions output = new OutputOptions();
-
     @Option(
             names = "--csv-safe",
             description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
     private boolean csvSafe;
-
-    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
-    private Rescue rescue = Rescue.NONE;
-
-    private PhraseOptions.Phrases rules = new PhraseOptions.Phrases(List.of(), List.of());
 
     @Override
     protected int run() throws IOException {
         check(!output.resume() || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
-        Model read = model.read(console);
-        MarkupChoice pages = markup.read(model, read);
-        input.readFor(read);
-        rules = phrases.rules();
-        rescue = rescueOptions.read();
-        ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
-        Supplier<String> command = () -> "classify " + to + (csvSafe ? " safe " : " ") + input.text() + " "
-                + ModelOption.fingerprint(read) + pages.text() + rules.text() + rescue.text();
-        return output.run(console, List.of(), command, files -> write(classifier, files));
+        load();
+        return output.run(
+                console, List.of(), () -> "classify " + to + (csvSafe ? " safe " : " ") + settings(), this::write);
     }
 
-    private int write(ParagraphClassifier classifier, @Nullable OutputFiles files) throws IOException {
+    private int write(@Nullable OutputFiles files) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
         PredictionRecords records =
-                new PredictionRecords(to, !rules.isEmpty(), csvSafe, files == null && console.isColoured());
+                new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
         if (files == null || files.records() == 0) {
             out.write(records.header());
         }
-        if (to == PredictionFormat.LABELS && input.isLines() && rules.isEmpty() && rescue.isEmpty()) {
+        if (to == PredictionFormat.LABELS && input.isLines() && !hasPhrases() && rescue.isEmpty()) {
             return new LineRun(console, input, classifier).run(out, files);
         }
-        ArticleCleaner cleaner = rescue.applyTo(rules.applyTo(ArticleCleaner.of(classifier)));
-        DocumentRun run = new DocumentRun(console, input, files, files == null).watching(rescue);
+        DocumentRun run = newRun(files, files == null);
         JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
-        int code = run.run(
-                document -> record(cleaner, records, document), (document, record) -> out.write(array.next(record)));
+        int code = run.run(document -> record(records, document), (document, record) -> out.write(array.next(record)));
         out.write(array.end());
         out.flush();
         run.sum();
@@ -112,7 +67,7 @@ public final class ClassifyCommand extends BaseCommand {
         return code;
     }
 
-    private String record(ArticleCleaner cleaner, PredictionRecords records, Document document) {
+    private String record(PredictionRecords records, Document document) {
         if (!(document instanceof Document.Text text)) {
             return records.of((Document.Failed) document);
         }

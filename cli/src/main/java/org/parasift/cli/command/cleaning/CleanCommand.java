@@ -10,22 +10,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
-import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.MarkupOptions;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.OutputOptions;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
-import org.parasift.cli.command.options.RescueOptions;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
-import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
@@ -35,7 +25,6 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
-import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
@@ -66,35 +55,17 @@ import picocli.CommandLine.Option;
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
-public final class CleanCommand extends BaseCommand {
+public final class CleanCommand extends ArticleCommand {
     private static final Set<Format> FIXED_COLUMNS =
             Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
     private static final PredictionRecords PREDICTIONS =
             new PredictionRecords(PredictionFormat.JSONL, false, false, false);
-
-    @Mixin
-    private final InputOptions input = new InputOptions();
-
-    @Mixin
-    private final ModelOption model = new ModelOption();
-
-    @Mixin
-    private final MarkupOptions markup = new MarkupOptions();
 
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
             description = "text, csv, tsv, jsonl or json (default: from the suffix of -o, otherwise text).")
     private OutputFormat to = OutputFormat.TEXT;
-
-    @Mixin
-    private final PhraseOptions phrases = new PhraseOptions();
-
-    @Mixin
-    private final RescueOptions rescueOptions = new RescueOptions();
-
-    @Mixin
-    private final OutputOptions output = new OutputOptions();
 
     @Option(
             names = "--out-dir",
@@ -156,11 +127,11 @@ public final class CleanCommand extends BaseCommand {
     private String cannotClean = "";
 
     private record Cleaned(
-            @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {}
+            @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {
+        static final Cleaned SKIPPED = new Cleaned(null, null, () -> new Entry("", ""));
+    }
 
     private final CleaningReport summary = new CleaningReport();
-    private final ArticleOutcomes outcomes = new ArticleOutcomes(0);
-    private Rescue rescue = Rescue.NONE;
     private @Nullable Rejects rejects;
     private boolean replacedInput;
 
@@ -211,12 +182,10 @@ public final class CleanCommand extends BaseCommand {
         check(
                 !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
                 "--report - requires all other output to go to files");
-        Model read = model.read(console);
-        MarkupChoice pages = markup.read(model, read);
-        input.readFor(read);
-        PhraseOptions.Phrases rules = phrases.rules();
-        rescue = rescueOptions.read();
-        if (!read.labels().contains(read.policy().dropLabel()) && rules.drop().isEmpty()) {
+        load();
+        cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
+        Model read = classifier.model();
+        if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
             cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
@@ -225,14 +194,10 @@ public final class CleanCommand extends BaseCommand {
                 throw new NoModelException(cannotClean);
             }
         }
-        ArticleCleaner cleaner = rescue.applyTo(
-                        rules.applyTo(ArticleCleaner.of(pages.applyTo(ParagraphClassifier.of(read)))))
-                .keepAtLeast(least == null ? 0 : least);
-        Supplier<String> how = () -> "clean " + to + " " + input.text() + " " + ModelOption.fingerprint(read)
-                + pages.text() + rules.text() + rescue.text() + (least == null ? "" : " keep " + least)
+        Supplier<String> how = () -> "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + (rejects == null ? "" : " rejects " + rejectsName);
-        int code = write(cleaner, how);
+        int code = write(how);
         console.out().flush();
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
@@ -242,7 +207,7 @@ public final class CleanCommand extends BaseCommand {
         return code;
     }
 
-    private int write(ArticleCleaner cleaner, Supplier<String> how) throws IOException {
+    private int write(Supplier<String> how) throws IOException {
         List<Path> others = new ArrayList<>();
         if (removed != null && !OptionValues.isDash(removed)) {
             others.add(removed);
@@ -255,7 +220,7 @@ public final class CleanCommand extends BaseCommand {
                 if (rejected != null) {
                     rejected.open(files, rejectsIndex);
                 }
-                int code = into == null ? toOne(cleaner, files) : toFolder(cleaner, files, into);
+                int code = into == null ? toOne(files) : toFolder(files, into);
                 if (rejected != null) {
                     rejected.end();
                 }
@@ -276,7 +241,7 @@ public final class CleanCommand extends BaseCommand {
         return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
     }
 
-    private int toOne(ArticleCleaner cleaner, @Nullable OutputFiles files) throws IOException {
+    private int toOne(@Nullable OutputFiles files) throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         RecordOutput out = own == null ? console.out() : own.out(0);
         RecordOutput spans = spans(files);
@@ -285,19 +250,19 @@ public final class CleanCommand extends BaseCommand {
         JsonArray array = new JsonArray(to == OutputFormat.JSON, own != null && own.isContinued(0));
         CleanedRecords records = newRecords();
         scanColumns(records);
-        DocumentRun run = new DocumentRun(console, input, files, own == null).watching(rescue);
-        int code = run.run(document -> clean(cleaner, records, document, ""), new DocumentRun.Sink<Cleaned>() {
+        DocumentRun run = newRun(files, own == null);
+        int code = run.run(document -> clean(records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
                 Entry entry = cleaned.entry().get();
                 emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
-                finish(cleaner, document, cleaned);
+                account(document, cleaned);
             }
 
             @Override
-            public void skip(Document document) {
+            public void skip(Document document) throws IOException {
                 records.skip(document, text -> text.clean(cleaner));
-                finishedBefore(cleaner, document);
+                account(document, Cleaned.SKIPPED);
             }
 
             @Override
@@ -319,15 +284,14 @@ public final class CleanCommand extends BaseCommand {
     }
 
     /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
-    private void scanColumns(@Nullable CleanedRecords records) throws IOException {
-        boolean rejectsTable = rejects != null && rejects.mayBeTable();
-        if (!rejectsTable && (records == null || !records.isSequential())) {
-            return;
-        }
+    private void scanColumns(CleanedRecords records) throws IOException {
         List<String> names = input.names();
-        if (!names.stream()
-                .allMatch(name -> !name.equals("-")
-                        && (Files.isRegularFile(Path.of(name)) || Files.isDirectory(Path.of(name))))) {
+        boolean table = records.isSequential() || (rejects != null && rejects.mayBeTable());
+        if (!table
+                || names.contains("-")
+                || !names.stream()
+                        .map(Path::of)
+                        .allMatch(path -> Files.isRegularFile(path) || Files.isDirectory(path))) {
             return;
         }
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
@@ -339,9 +303,7 @@ public final class CleanCommand extends BaseCommand {
                         && FIXED_COLUMNS.contains(text.origin().format())) {
                     return;
                 }
-                if (records != null) {
-                    records.expect(document);
-                }
+                records.expect(document);
                 if (rejects != null && document instanceof Document.Text text) {
                     rejects.expect(text);
                 }
@@ -349,29 +311,28 @@ public final class CleanCommand extends BaseCommand {
         }
     }
 
-    private int toFolder(ArticleCleaner cleaner, @Nullable OutputFiles files, OutputFolder into) throws IOException {
+    private int toFolder(@Nullable OutputFiles files, OutputFolder into) throws IOException {
         RecordOutput spans = spans(files);
         boolean leave = output.resume() && spans == null && rejects == null;
-        scanColumns(null);
-        CleanedRecords selection = newRecords();
+        scanColumns(new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
         long[] stale = new long[1];
-        DocumentRun run = new DocumentRun(console, input, files, OptionValues.isDash(removed)).watching(rescue);
+        DocumentRun run = newRun(files, OptionValues.isDash(removed));
         int code = run.run(
                 document -> leave && into.has(into.name(document))
-                        ? new Cleaned(null, null, () -> new Entry("", ""))
-                        : clean(cleaner, newRecords(), document, into.name(document)),
+                        ? Cleaned.SKIPPED
+                        : clean(newRecords(), document, into.name(document)),
                 new DocumentRun.Sink<Cleaned>() {
                     @Override
                     public void write(Document document, Cleaned done) throws IOException {
                         Entry cleaned = done.entry().get();
                         CleanedArticle result = done.result();
-                        finish(cleaner, document, done);
+                        account(document, done);
                         String name = into.name(document);
                         if (document instanceof Document.Text && !into.take(name)) {
                             run.fail(name + ": two records have this name (expected ids that differ)");
                             return;
                         }
-                        if (result != null && selection.omits(result)) {
+                        if (result != null && skipOffTopic && result.isDroppedAsOffTopic()) {
                             stale[0] += into.has(name) ? 1 : 0;
                         } else if (document instanceof Document.Text text && !(leave && into.has(name))) {
                             Optional<String> conflict = conflict(text, name);
@@ -387,9 +348,9 @@ public final class CleanCommand extends BaseCommand {
                     }
 
                     @Override
-                    public void skip(Document document) {
+                    public void skip(Document document) throws IOException {
                         into.take(into.name(document));
-                        finishedBefore(cleaner, document);
+                        account(document, Cleaned.SKIPPED);
                     }
                 });
         if (stale[0] > 0) {
@@ -401,7 +362,7 @@ public final class CleanCommand extends BaseCommand {
     }
 
     /** Runs on a worker thread and does everything that does not depend on the order of records. */
-    private Cleaned clean(ArticleCleaner cleaner, CleanedRecords records, Document document, String file) {
+    private Cleaned clean(CleanedRecords records, Document document, String file) {
         if (!(document instanceof Document.Text text)) {
             return new Cleaned(null, null, () -> records.of((Document.Failed) document));
         }
@@ -424,29 +385,25 @@ public final class CleanCommand extends BaseCommand {
         return new Cleaned(result, reported, () -> entry);
     }
 
-    /** Accounts for a record in input order. The result is null if the record failed or its file already existed. */
-    private void finish(ArticleCleaner cleaner, Document document, Cleaned cleaned) throws IOException {
+    /** Counts and reports a record, in input order. An article without a result was written by an interrupted run. */
+    private void account(Document document, Cleaned cleaned) throws IOException {
+        if (!(document instanceof Document.Text text)) {
+            summary.addFailure();
+            return;
+        }
         CleanedArticle result = cleaned.result();
-        if (document instanceof Document.Text text) {
-            if (result == null) {
-                finishedBefore(cleaner, document);
-                return;
-            }
+        if (result == null) {
+            outcomes.countResumed();
+        } else {
             outcomes.count(result);
-            if (rejects != null) {
-                rejects.write(text, result.isDroppedAsOffTopic(), guard);
-            }
         }
-        addToReport(cleaner, document, cleaned.reported());
-    }
-
-    /** Accounts for a record that an interrupted run has written. */
-    private void finishedBefore(ArticleCleaner cleaner, Document document) {
-        outcomes.countResumed();
-        if (rejects != null && document instanceof Document.Text text) {
-            rejects.skip(text);
+        if (rejects != null) {
+            rejects.write(text, result, guard);
         }
-        addToReport(cleaner, document, null);
+        if (report.isWanted()) {
+            summary.add(Objects.requireNonNullElseGet(
+                    cleaned.reported(), () -> ReportedArticle.of(text, cleaner, text.clean(cleaner))));
+        }
     }
 
     private boolean wantsPredictions(Document.Text text) {
@@ -456,15 +413,6 @@ public final class CleanCommand extends BaseCommand {
                         .filter(json -> json.line().contains('"' + classifyField + '"')) // avoids parsing again
                         .filter(json -> json.tree().path(classifyField).asBoolean())
                         .isPresent();
-    }
-
-    /** Adds a record to the report, classifying it again if an interrupted run wrote it. */
-    private void addToReport(ArticleCleaner cleaner, Document document, @Nullable ReportedArticle reported) {
-        if (!(document instanceof Document.Text text)) {
-            summary.addFailure();
-        } else if (report.isWanted()) {
-            summary.add(reported == null ? ReportedArticle.of(text, cleaner, text.clean(cleaner)) : reported);
-        }
     }
 
     /** Describes the file that writing a record to the output folder would destroy, if any. */

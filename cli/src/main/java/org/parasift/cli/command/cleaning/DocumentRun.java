@@ -31,7 +31,7 @@ final class DocumentRun {
         void write(Document document, R record) throws IOException;
 
         /** Skips a record that an interrupted run has written. */
-        default void skip(Document document) {}
+        default void skip(Document document) throws IOException {}
 
         /** Called after the last record. */
         default void end(Documents documents) throws IOException {}
@@ -121,7 +121,7 @@ final class DocumentRun {
         console.counts().tell(text.toString());
     }
 
-    private <R> void skip(Documents documents, Sink<R> sink) {
+    private <R> void skip(Documents documents, Sink<R> sink) throws IOException {
         if (files != null) {
             failed = files.failed();
             console.counts().failedBefore(failed);
@@ -169,7 +169,7 @@ final class DocumentRun {
             files.done(records, failed);
         }
         if (progress.isDue()) {
-            progress.show(documents.share(), this::counts);
+            progress.show(documents.share(), () -> console.counts() + ", " + progress.rate(records - before));
         }
     }
 
@@ -189,9 +189,5 @@ final class DocumentRun {
         if (document instanceof Document.Text text && text.origin().format() == Format.TEXT) {
             layouts.merge(Layout.of(text.article()), 1L, Long::sum);
         }
-    }
-
-    private String counts() {
-        return console.counts() + ", " + progress.rate(records - before);
     }
 }

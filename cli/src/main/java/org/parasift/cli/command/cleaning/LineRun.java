@@ -24,12 +24,9 @@ import org.parasift.train.io.TextDecoder;
 
 /**
  * Writes a label for each line of input. For speed, it processes batches of 256 kB without allocating an object per text. A line
- * that cannot be classified gives {@value #ERROR}. The output is the same for any number of threads.
+ * that cannot be classified gives {@value PredictionRecords#ERROR}. The output is the same for any number of threads.
  */
 final class LineRun {
-    /** Replaces the label of a line that cannot be classified. */
-    private static final String ERROR = PredictionRecords.ERROR;
-
     private final Console console;
     private final InputOptions input;
     private final List<byte[]> labels;
@@ -146,6 +143,6 @@ final class LineRun {
 
     private static void fail(Labelled done, String reason) {
         done.failures.add(reason);
-        done.lines.writeBytes((ERROR + "\n").getBytes(StandardCharsets.US_ASCII));
+        done.lines.writeBytes((PredictionRecords.ERROR + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 }

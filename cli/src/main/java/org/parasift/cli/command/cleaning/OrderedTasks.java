@@ -6,10 +6,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class OrderedTasks<R> implements AutoCloseable {
         void accept(R result) throws IOException;
     }
 
-    private record Batch<R>(Future<List<R>> results, long size) {}
+    private record Batch<R>(CompletableFuture<List<R>> results, long size) {}
 
     /** With one thread, all tasks run on the caller's. */
     OrderedTasks(int threads, Sink<R> sink) {
@@ -79,7 +79,7 @@ final class OrderedTasks<R> implements AutoCloseable {
         workers = workers == null ? Executors.newFixedThreadPool(threads) : workers;
         long size = batchSize;
         List<Supplier<R>> tasks = takeBatch();
-        pending.add(new Batch<>(workers.submit(() -> run(tasks)), size));
+        pending.add(new Batch<>(CompletableFuture.supplyAsync(() -> run(tasks), workers), size));
         held += size;
     }
 
@@ -121,17 +121,20 @@ final class OrderedTasks<R> implements AutoCloseable {
     }
 
     private static <R> List<R> run(List<Supplier<R>> tasks) {
-        List<R> results = new ArrayList<>(tasks.size());
-        for (Supplier<R> task : tasks) {
-            results.add(task.get());
-        }
-        return results;
+        return tasks.stream().map(Supplier::get).toList();
     }
 
     private void consumeOldest() throws IOException {
         Batch<R> oldest = pending.remove();
         held -= oldest.size();
-        consume(finished(oldest.results()));
+        try {
+            consume(oldest.results().join());
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Error fault) {
+                throw fault;
+            }
+            throw e.getCause() instanceof RuntimeException fault ? fault : e;
+        }
     }
 
     private void consume(List<R> results) throws IOException {
@@ -146,23 +149,6 @@ final class OrderedTasks<R> implements AutoCloseable {
         }
         if (failure instanceof RuntimeException deferred) {
             throw deferred;
-        }
-    }
-
-    private static <T> T finished(Future<T> future) throws IOException {
-        try {
-            return future.get();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException fault) {
-                throw fault;
-            }
-            if (e.getCause() instanceof Error fault) {
-                throw fault;
-            }
-            throw new IOException(String.valueOf(e.getMessage()), e);
         }
     }
 

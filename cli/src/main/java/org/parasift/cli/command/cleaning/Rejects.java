@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
@@ -69,10 +70,15 @@ final class Rejects implements Closeable {
         records(text).expect(text);
     }
 
-    /** Receives every article in order, since a table gets its header even if none is rejected. */
-    void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
+    /**
+     * Receives every article in order, since a table gets its header even if none is rejected. The result is null for an article that
+     * an interrupted run has finished.
+     */
+    void write(Document.Text text, @Nullable CleanedArticle result, OverwriteGuard guard) throws IOException {
+        boolean rejected = result != null && result.isDroppedAsOffTopic();
         if (folder == null) {
-            out.write(array.next(records(text).next(text, rejected)));
+            String record = records(text).next(text, rejected);
+            out.write(result == null ? "" : array.next(record));
         } else if (rejected) {
             copy(text, folder, guard);
         }
@@ -90,11 +96,6 @@ final class Rejects implements Closeable {
             throw new IOException(name + ": --rejects would overwrite " + conflict.get());
         }
         into.write(name, wholeFile ? Files.readAllBytes(source) : OriginalRecords.file(text, format));
-    }
-
-    /** Skips an article that an interrupted run has finished. */
-    void skip(Document.Text text) {
-        records(text).next(text, false);
     }
 
     void end() throws IOException {

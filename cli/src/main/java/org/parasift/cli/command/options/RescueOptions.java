@@ -45,10 +45,14 @@ public final class RescueOptions {
     public static final class Phrase implements ITypeConverter<String> {
         @Override
         public String convert(String phrase) {
-            if (Tokenizer.standard().tokenize(phrase).isEmpty()) {
+            if (!hasWord(phrase)) {
                 throw new TypeConversionException("'" + phrase + "' has no word (expected a phrase)");
             }
             return phrase;
+        }
+
+        public static boolean hasWord(String phrase) {
+            return !Tokenizer.standard().tokenize(phrase).isEmpty();
         }
     }
 

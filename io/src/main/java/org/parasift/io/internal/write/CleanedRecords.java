@@ -52,8 +52,7 @@ public final class CleanedRecords {
                 : null;
     }
 
-    /** Returns whether an article is left out of the output. */
-    public boolean omits(CleanedArticle result) {
+    private boolean omits(CleanedArticle result) {
         return skipOffTopic && result.isDroppedAsOffTopic();
     }
 

@@ -1,0 +1,114 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Model;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.MarkupOptions;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.OutputOptions;
+import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.command.options.RescueOptions.Rescue;
+import org.parasift.cli.output.ArticleOutcomes;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.train.corpus.InputException;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options and set-up that {@code clean} and {@code classify} share. */
+@SuppressWarnings("NullAway.Init") // load sets the fields before they are used
+abstract class ArticleCommand extends BaseCommand {
+    @Mixin
+    final InputOptions input = new InputOptions();
+
+    @Mixin
+    final ModelOption model = new ModelOption();
+
+    @Mixin
+    final OutputOptions output = new OutputOptions();
+
+    @Mixin
+    private final MarkupOptions markup = new MarkupOptions();
+
+    @Mixin
+    private final RescueOptions rescueOptions = new RescueOptions();
+
+    @Option(
+            names = "--keep",
+            paramLabel = "PHRASE",
+            converter = RescueOptions.Phrase.class,
+            description = "Always keep paragraphs that contain this phrase. Can be repeated.")
+    List<String> keep = new ArrayList<>();
+
+    @Option(
+            names = "--drop",
+            paramLabel = "PHRASE",
+            converter = RescueOptions.Phrase.class,
+            description = "Drop paragraphs that contain this phrase, unless --keep matches too. Can be repeated.")
+    List<String> drop = new ArrayList<>();
+
+    @Option(names = "--keep-file", paramLabel = "FILE", description = "Read --keep phrases from a file, one per line.")
+    private List<Path> keepFiles = new ArrayList<>();
+
+    @Option(names = "--drop-file", paramLabel = "FILE", description = "Read --drop phrases from a file, one per line.")
+    private List<Path> dropFiles = new ArrayList<>();
+
+    final ArticleOutcomes outcomes = new ArticleOutcomes(0);
+    ParagraphClassifier classifier;
+    ArticleCleaner cleaner;
+    Rescue rescue;
+    private MarkupChoice pages;
+
+    /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
+    final void load() throws IOException {
+        Model read = model.read(console);
+        pages = markup.read(model, read);
+        classifier = pages.applyTo(ParagraphClassifier.of(read));
+        input.readFor(read);
+        readPhrases(keepFiles, keep);
+        readPhrases(dropFiles, drop);
+        rescue = rescueOptions.read();
+        cleaner = rescue.applyTo(ArticleCleaner.of(classifier))
+                .keep(keep.toArray(String[]::new))
+                .drop(drop.toArray(String[]::new));
+    }
+
+    /** Describes the inputs, models and rules, which must match to resume a run. */
+    final String settings() {
+        Stream<String> rules =
+                Stream.concat(keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
+        return input.text() + " " + ModelOption.fingerprint(classifier.model()) + pages.text()
+                + (hasPhrases() ? " " + rules.toList() : "") + rescue.text();
+    }
+
+    final boolean hasPhrases() {
+        return !keep.isEmpty() || !drop.isEmpty();
+    }
+
+    final DocumentRun newRun(@Nullable OutputFiles files, boolean resultsOnStandardOutput) {
+        return new DocumentRun(console, input, files, resultsOnStandardOutput).watching(rescue);
+    }
+
+    private static void readPhrases(List<Path> files, List<String> phrases) throws IOException {
+        for (Path file : files) {
+            List<String> lines = RescueOptions.lines(file);
+            for (int i = 0; i < lines.size(); i++) {
+                String line = lines.get(i);
+                if (RescueOptions.Phrase.hasWord(line)) {
+                    phrases.add(line);
+                } else if (!line.isBlank()) {
+                    throw new InputException(
+                            file.toString(), i + 1, InputException.quote(line), "a phrase with a word");
+                }
+            }
+        }
+    }
+}
