@@ -28,6 +28,9 @@ final class TopicScorer {
     /** The most that the result may lie below either model's log-odds. */
     private static final double MAX_DISAGREEMENT = 1;
 
+    /** From these log-odds of the word model, the article is kept whatever the slower subword model says. */
+    private static final double CERTAIN = 3;
+
     private final LinearWeights weights;
     private final Idf idf;
     private final @Nullable SubwordModel second;
@@ -57,17 +60,17 @@ final class TopicScorer {
 
     /** Returns the log-odds for the paragraphs that {@code story} selects. */
     double logit(Page page, String title, IntPredicate story, String language) {
-        if (second == null) {
-            wordShare = 1;
-            return byWords(page, title, story);
-        }
-        double bySubwords = second.weights()
-                .logit(subwords.count(page, title, story, second.weights().vocabulary()));
-        if (!second.usesWords(language)) {
+        if (second != null && !second.usesWords(language)) {
             wordShare = 0;
-            return bySubwords + second.margin(language);
+            return bySubwords(second.weights(), page, title, story) + second.margin(language);
         }
-        double byWords = byWords(page, title, story);
+        weights.score(words.weigh(page, title, story, idf), scratch);
+        double byWords = scratch[0];
+        if (second == null || byWords >= CERTAIN) {
+            wordShare = 1;
+            return byWords;
+        }
+        double bySubwords = bySubwords(second.weights(), page, title, story);
         double mean = (byWords + bySubwords) / 2;
         double floor = Math.max(byWords, bySubwords) - MAX_DISAGREEMENT;
         wordShare = mean >= floor ? 0.5 : byWords > bySubwords ? 1 : 0;
@@ -116,9 +119,8 @@ final class TopicScorer {
         return reasons;
     }
 
-    private double byWords(Page page, String title, IntPredicate story) {
-        weights.score(words.weigh(page, title, story, idf), scratch);
-        return scratch[0];
+    private double bySubwords(SubwordWeights folded, Page page, String title, IntPredicate story) {
+        return folded.logit(subwords.count(page, title, story, folded.vocabulary()));
     }
 
     /** Returns the folded words of a text. In Chinese and Japanese, these are the subwords. */

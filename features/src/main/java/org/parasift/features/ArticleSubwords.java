@@ -13,7 +13,7 @@ public final class ArticleSubwords {
     private static final float HALF_WEIGHT = 120;
 
     /** Reading stops after about this many subwords of prose. */
-    private static final int MAX_SUBWORDS = 500;
+    private static final int MAX_SUBWORDS = 300;
 
     private final FeatureVector counts = new FeatureVector();
     private final ArticleText titleText = new ArticleText();

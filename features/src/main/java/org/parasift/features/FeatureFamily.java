@@ -365,20 +365,6 @@ public sealed interface FeatureFamily {
             this(table, 1, true);
         }
 
-        /**
-         * {@return a copy with another scale}
-         *
-         * @param length the length of the paragraph's vector
-         */
-        public Vectors withScale(double length) {
-            return new Vectors(table, length, signed);
-        }
-
-        /** {@return a copy whose values are never negative} */
-        public Vectors nonNegative() {
-            return new Vectors(table, scale, false);
-        }
-
         @Override
         public String line() {
             return "vectors table=" + table.name() + (scale == 1 ? "" : " scale=" + scale)

@@ -47,13 +47,13 @@ class VectorTableTest {
     void textVectorIsTheNormalizedSumOfItsWords() {
         assertThat(dense(new Vectors(TABLE), "WAR and Peace"))
                 .containsExactly(new float[] {0.6f, 0, -0.8f}, within(1e-6f));
-        assertThat(dense(new Vectors(TABLE).withScale(2), "一场战争")).containsExactly(0, 2, 0);
+        assertThat(dense(new Vectors(TABLE, 2, true), "一场战争")).containsExactly(0, 2, 0);
         assertThat(dense(new Vectors(TABLE), "warm peaceful")).containsExactly(0, 0, 0);
     }
 
     @Test
     void nonNegativeVectorsSplitEachDimension() {
-        assertThat(dense(new Vectors(TABLE).nonNegative(), "war peace"))
+        assertThat(dense(new Vectors(TABLE, 1, false), "war peace"))
                 .containsExactly(new float[] {0.6f, 0, 0, 0, 0, 0.8f}, within(1e-6f));
     }
 
