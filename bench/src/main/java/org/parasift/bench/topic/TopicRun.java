@@ -63,7 +63,7 @@ public final class TopicRun {
         TopicData development = TopicData.development(data);
         SortedMap<String, String> hashes = new TreeMap<>(development.hashes());
         List<Result> results = classify(development);
-        TopicData multilingual = TopicData.multilingualDevelopment(data);
+        TopicData multilingual = TopicData.labelled(data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT));
         hashes.putAll(multilingual.hashes());
         List<Table> tables = List.of(
                 byLabel(results),

@@ -11,10 +11,12 @@ import org.parasift.features.VectorTable;
  * Describes each subword of the built-in table by the English words with the most similar vectors, so that "Krieg" and "战争"
  * both count as "war". A linear model over these concepts can give neighbouring words different weights, which one over the
  * vectors cannot. Subwords without a close English word count little, so it also depends less on the language.
+ *
+ * @param size the number of concepts; 0 for a custom table
+ * @param perRow the number of concepts of each subword
  */
-final class Concepts {
-    static final Concepts NONE = new Concepts(0, 0, new char[0], new float[0]);
-
+@SuppressWarnings("ArrayRecordComponent") // Instances are never compared.
+record Concepts(int size, int perRow, char[] concepts, float[] weights) {
     private static final String RESOURCE = "META-INF/parasift/vectors/" + VectorTable.BUILT_IN + "-concepts.bin";
 
     /** Concepts are weighted by this power of their cosine, which favours the nearest. */
@@ -23,34 +25,8 @@ final class Concepts {
     /** Concepts with less than this fraction of the nearest one's weight are dropped. */
     private static final double MIN_WEIGHT = 0.15;
 
-    private static final class Holder {
-        static final Concepts BUILT_IN = read();
-    }
-
-    private final int size;
-    private final int perRow;
-    private final char[] concepts;
-    private final float[] weights;
-
-    private Concepts(int size, int perRow, char[] concepts, float[] weights) {
-        this.size = size;
-        this.perRow = perRow;
-        this.concepts = concepts;
-        this.weights = weights;
-    }
-
     static Concepts of(VectorTable table) {
-        return table.isBuiltIn() ? Holder.BUILT_IN : NONE;
-    }
-
-    /** Returns the number of concepts. */
-    int size() {
-        return size;
-    }
-
-    /** Returns the number of concepts of each subword. */
-    int perRow() {
-        return perRow;
+        return table.isBuiltIn() ? read() : new Concepts(0, 0, new char[0], new float[0]);
     }
 
     int concept(int row, int rank) {

@@ -123,12 +123,8 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
         return labelled(data.resolve(DEVELOPMENT));
     }
 
-    /** Reads {@link #MULTILINGUAL_DEVELOPMENT} from a data folder; throws {@link InputException} if it is malformed. */
-    public static TopicData multilingualDevelopment(Path data) throws IOException {
-        return labelled(data.resolve(MULTILINGUAL_DEVELOPMENT));
-    }
-
-    private static TopicData labelled(Path file) throws IOException {
+    /** Reads {@link #DEVELOPMENT} or {@link #MULTILINGUAL_DEVELOPMENT}, given its full path. */
+    public static TopicData labelled(Path file) throws IOException {
         SortedMap<String, String> hashes = new TreeMap<>();
         List<TopicArticle> articles = new ArrayList<>();
         read(file, hashes, json -> add(articles, json, json.path("topic").asText(""), 1));

@@ -58,7 +58,7 @@ public final class TopicTraining {
         LANGUAGES.forEach(language -> all.addAll(balanced(inLanguage(articles, language))));
         SubwordWeights subwords =
                 SubwordTraining.forLargeData(VectorTable.builtIn()).fit(all, seed);
-        return new WordTraining(WordGroups.builtIn(), 3)
+        return new WordTraining(new WordGroups(WordGroups.resource()), 3)
                 .fit(english, seed)
                 .withSubwords(subwords, LanguageIdentifier.ENGLISH, margins(MARGIN))
                 .withThresholds(THRESHOLD, REVIEW);
@@ -78,7 +78,7 @@ public final class TopicTraining {
         Map<String, Double> margins = table.isBuiltIn() ? margins(OWN_TOPIC_MARGIN) : new TreeMap<>();
         margins.put(language, 0.0);
         SubwordWeights subwords = SubwordTraining.forSmallData(table).fit(balanced, seed);
-        return new WordTraining(WordGroups.none(), 2)
+        return new WordTraining(new WordGroups(""), 2)
                 .fit(balanced, seed)
                 .withSubwords(subwords, UNSPACED.contains(language) ? "" : language, margins)
                 .withThresholds(THRESHOLD, REVIEW)

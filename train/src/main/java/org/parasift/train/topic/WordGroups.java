@@ -27,17 +27,8 @@ final class WordGroups {
     private final Map<Long, Integer> groups = new HashMap<>();
     private final Set<Long> countries = new HashSet<>();
 
-    /** Returns the groups for geopolitics. */
-    static WordGroups builtIn() {
-        return new WordGroups(resource());
-    }
-
-    /** Returns no groups, for other topics. */
-    static WordGroups none() {
-        return new WordGroups("");
-    }
-
-    private WordGroups(String lines) {
+    /** Parses groups in the format of the resource; an empty string gives none. */
+    WordGroups(String lines) {
         Page page = new Page();
         ArticleWords extractor = new ArticleWords();
         String group = "";
@@ -79,7 +70,8 @@ final class WordGroups {
         return countries.contains(key);
     }
 
-    private static String resource() {
+    /** Returns the groups for geopolitics. */
+    static String resource() {
         try (InputStream in = Objects.requireNonNull(WordGroups.class.getResourceAsStream("word-groups.txt"))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -11,8 +11,9 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.StringTokenizer;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.parasift.features.VectorTable;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
@@ -40,6 +41,7 @@ public final class VectorFile {
     /** The word of this rank has half the weight of a rare word. */
     private static final float HALF_WEIGHT_RANK = 100;
 
+    private static final Pattern FIELD = Pattern.compile("[^ \\t\\r\\uFEFF]+");
     private static final String FORMAT = "a word2vec or fastText text file";
 
     private final String name;
@@ -122,12 +124,7 @@ public final class VectorFile {
 
     private List<String> fields(int length) {
         String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
-        StringTokenizer parts = new StringTokenizer(line == 1 ? text.replace("\uFEFF", "") : text, " \t\r");
-        List<String> fields = new ArrayList<>();
-        while (parts.hasMoreTokens()) {
-            fields.add(parts.nextToken());
-        }
-        return fields;
+        return FIELD.matcher(text).results().map(MatchResult::group).toList();
     }
 
     private void setDimensions(int count) {
