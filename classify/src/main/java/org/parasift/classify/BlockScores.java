@@ -23,7 +23,7 @@ final class BlockScores {
     private static final int SENTENCE = 60;
 
     /** First-stage contributions are not rescaled by more than this, as where they nearly cancel. */
-    private static final double MOST_SCALE = 4;
+    private static final double MAX_SCALE = 4;
 
     private final MarkupModel model;
     private final MarkupRows rows;
@@ -137,7 +137,7 @@ final class BlockScores {
             sum += contribution;
         }
         double scale = left / sum;
-        if (!(scale > 0 && scale < MOST_SCALE)) {
+        if (!(scale > 0 && scale < MAX_SCALE)) {
             return 0;
         }
         contributions[own] = 0;

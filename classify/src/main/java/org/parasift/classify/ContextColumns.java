@@ -16,7 +16,7 @@ final class ContextColumns {
     private static final double USUAL_SHARE = 0.12;
 
     private static final int PRIOR_LINES = 20;
-    private static final int MOST_STEPS = 30;
+    private static final int MAX_STEPS = 30;
     private static final double STEADY = 1e-4;
 
     /** Prose is certainly story text if it is longer than this and unlikely to be spam. */
@@ -112,7 +112,7 @@ final class ContextColumns {
 
     private double ownShare() {
         double own = USUAL_SHARE;
-        for (int step = 0; step < MOST_STEPS; step++) {
+        for (int step = 0; step < MAX_STEPS; step++) {
             double ratio = own / USUAL_SHARE * (1 - USUAL_SHARE) / (1 - own);
             double sum = PRIOR_LINES * USUAL_SHARE;
             for (int p = 0; p < size; p++) {
@@ -158,7 +158,7 @@ final class ContextColumns {
         proseShare = prose / Math.max(1, all);
     }
 
-    /** Writes the numbers of a paragraph. */
+    /** Writes a paragraph's values. */
     void fill(int p, float[] into, int from) {
         int at = from;
         into[at++] = (float) scores[p * outputs];

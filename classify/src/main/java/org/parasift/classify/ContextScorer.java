@@ -23,7 +23,10 @@ final class ContextScorer {
     static final double FOREIGN_BAR = 1;
 
     /** The second stage scores boilerplate and text from unrelated articles. */
-    static final int MOST_OUTPUTS = 2;
+    static final int MAX_OUTPUTS = 2;
+
+    /** With all first-stage scores below this, a paragraph is settled as story text; that holds for a third of all. */
+    private static final double SETTLED = -6;
 
     private final int columns;
     private final int outputs;
@@ -42,6 +45,9 @@ final class ContextScorer {
     private int paragraphs;
     private boolean described;
 
+    /** The paragraph in each row of {@link #batch}. */
+    private final int[] batched = new int[BitSlicedTrees.ROWS];
+
     /** Whether the open text has a layout, unlike a standalone text. */
     private boolean isArticle;
 
@@ -55,7 +61,7 @@ final class ContextScorer {
         this.layout = LayoutColumns.applyTo(columns) ? new LayoutColumns(columns) : null;
         this.width = names(columns).size();
         this.firstScratch = new Trees.Scratch(this.columns, outputs);
-        this.secondScratch = new Trees.Scratch(width, MOST_OUTPUTS);
+        this.secondScratch = new Trees.Scratch(width, MAX_OUTPUTS);
     }
 
     /** Lists the second-stage columns for a model with these first-stage columns. */
@@ -89,9 +95,14 @@ final class ContextScorer {
         return layout == null ? "" : layout.storySentence(extractor, paragraph);
     }
 
-    /** Returns whether the second stage applies to the text that was read. Only models with {@link PlaceColumns} apply it to an article of one paragraph. */
-    boolean appliesSecond(Trees second) {
-        return paragraphs > 1 || isErrorPage() || (isArticle && readsPlaces(second));
+    /** Returns whether the second stage scores a paragraph. Models with {@link PlaceColumns} skip settled paragraphs, but score articles of one paragraph. */
+    boolean appliesSecond(Trees second, int paragraph) {
+        if (isErrorPage()) {
+            return true;
+        }
+        return readsPlaces(second)
+                ? isArticle && Math.max(first[paragraph * outputs], first[paragraph * outputs + 1]) >= SETTLED
+                : paragraphs > 1;
     }
 
     /** Returns whether second-stage trees have {@link PlaceColumns}, which come last. */
@@ -123,7 +134,7 @@ final class ContextScorer {
             double[] into) {
         read(extractor, page, trees, smoothing);
         System.arraycopy(first, paragraph * outputs, into, 0, outputs);
-        if (second.isPresent() && appliesSecond(second.get())) {
+        if (second.isPresent() && appliesSecond(second.get(), paragraph)) {
             scoreAgain(extractor, page, paragraph, second.get(), into);
         }
     }
@@ -141,13 +152,21 @@ final class ContextScorer {
         if (layout != null) {
             layout.setLegacy(second.columns().size() < width - PlaceColumns.NAMES.size());
         }
+        int each = second.outputs();
         for (int start = 0; start < paragraphs; start += BitSlicedTrees.ROWS) {
-            int count = Math.min(BitSlicedTrees.ROWS, paragraphs - start);
-            for (int i = 0; i < count; i++) {
-                batch[i] = row(extractor, page, start + i);
+            int count = 0;
+            for (int p = start; p < Math.min(paragraphs, start + BitSlicedTrees.ROWS); p++) {
+                if (appliesSecond(second, p)) {
+                    batched[count] = p;
+                    batch[count++] = row(extractor, page, p);
+                }
             }
-            second.score(batch, count, secondScratch);
-            System.arraycopy(secondScratch.scores, 0, secondScores, start * second.outputs(), count * second.outputs());
+            if (count > 0) {
+                second.score(batch, count, secondScratch);
+            }
+            for (int i = 0; i < count; i++) {
+                System.arraycopy(secondScratch.scores, i * each, secondScores, batched[i] * each, each);
+            }
         }
         rescored = true;
     }
@@ -216,7 +235,7 @@ final class ContextScorer {
         if (gains.length < paragraphs) {
             int room = Math.max(paragraphs, 2 * gains.length);
             first = new double[room * outputs];
-            secondScores = new double[room * MOST_OUTPUTS];
+            secondScores = new double[room * MAX_OUTPUTS];
             gains = new double[room];
         }
         int old = rows.length;

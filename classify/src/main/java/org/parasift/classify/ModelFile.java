@@ -28,7 +28,7 @@ public final class ModelFile {
     static final int VERSION = 4;
 
     /** The longest chain of symbolic links that operating systems follow. */
-    private static final int MOST_LINKS = 40;
+    private static final int MAX_LINKS = 40;
 
     private ModelFile() {}
 
@@ -41,7 +41,7 @@ public final class ModelFile {
      */
     public static void write(Model model, Path file) throws IOException {
         Path target = file.toAbsolutePath();
-        for (int links = 0; links < MOST_LINKS && Files.isSymbolicLink(target); links++) {
+        for (int links = 0; links < MAX_LINKS && Files.isSymbolicLink(target); links++) {
             target = target.resolveSibling(Files.readSymbolicLink(target));
         }
         Path directory = target.getParent();

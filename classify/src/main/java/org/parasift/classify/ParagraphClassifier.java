@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
+import org.parasift.text.ParagraphSplitter;
 
 /**
  * Classifies the paragraphs of articles and web pages, or single texts. Immutable and thread-safe.
@@ -240,7 +241,13 @@ public final class ParagraphClassifier {
      */
     public Verdict classifyText(String text) {
         Session session = sessions.get().with(settings);
-        session.open(text);
+        // These models have learned that a headline on its own is a story, but only their second stage knows it.
+        Article line = model.pipeline().generation == Generation.NEWS_4 ? ParagraphSplitter.split("", text) : null;
+        if (line != null && line.paragraphs().size() == 1) {
+            session.open(line);
+        } else {
+            session.open(text);
+        }
         return session.decide(0, Double.NaN).toVerdict(new Paragraph(0, 0, 0, text.length()));
     }
 

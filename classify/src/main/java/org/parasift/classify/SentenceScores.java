@@ -12,7 +12,7 @@ final class SentenceScores {
     private static final Scores MISSING = new Scores(NONE, NONE, NONE);
     private static final int SHORTEST = 12;
     private static final int PROSE = 60;
-    private static final int MOST_SENTENCES = 24;
+    private static final int MAX_SENTENCES = 24;
 
     private final SentenceScorer scorer;
 
@@ -46,7 +46,7 @@ final class SentenceScores {
         highestSpam = -NONE;
         highestPage = -NONE;
         int from = start;
-        while (from < text.length() && count < MOST_SENTENCES) {
+        while (from < text.length() && count < MAX_SENTENCES) {
             int end = split ? SentenceEnds.next(text, from) : text.length();
             Scores scores =
                     end - from < text.length() ? scorer.score(extractor, text.substring(from, end)) : scorer.read(row);

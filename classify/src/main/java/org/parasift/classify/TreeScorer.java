@@ -16,7 +16,7 @@ import org.parasift.features.Page;
  */
 record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees> second) implements Scorer {
     /** Contributions are not spread if they would have to be scaled by so much or more, as where the first score is near 0. */
-    private static final double MOST_SHARE = 4;
+    private static final double MAX_SHARE = 4;
 
     TreeScorer {
         if (smoothing.isPresent() && smoothing.get().output() >= trees.outputs()) {
@@ -24,7 +24,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
         }
         if (second.isPresent()
                 && (trees.outputs() < 2
-                        || second.get().outputs() > ContextScorer.MOST_OUTPUTS
+                        || second.get().outputs() > ContextScorer.MAX_OUTPUTS
                         || !ContextScorer.accepts(trees.columns(), second.get().columns()))) {
             throw new IllegalArgumentException("second-stage trees with "
                     + second.get().outputs() + " scores over "
@@ -64,7 +64,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
     @Override
     public List<Reason> reasons(FeatureExtractor extractor, Page page, int paragraph, Scratch scratch, int output) {
         scratch.trees().read(extractor, page, trees, smoothing);
-        boolean hasSecond = second.isPresent() && scratch.trees().appliesSecond(second.get());
+        boolean hasSecond = second.isPresent() && scratch.trees().appliesSecond(second.get(), paragraph);
         if (hasSecond && output < second.get().outputs()) {
             float[] row = scratch.trees().row(extractor, page, paragraph);
             double[] contributions = new double[row.length];
@@ -94,7 +94,7 @@ record TreeScorer(Trees trees, Optional<RunSmoothing> smoothing, Optional<Trees>
             left += contributions[column];
         }
         double share = left / score;
-        if (!(share > 0 && share < MOST_SHARE)) {
+        if (!(share > 0 && share < MAX_SHARE)) {
             return 0;
         }
         for (int column : own) {

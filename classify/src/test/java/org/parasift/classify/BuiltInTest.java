@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 
 class BuiltInTest {
-    private static final int MAX_BYTES = 8_000_000;
+    private static final int MAX_BYTES = 10_000_000;
 
     @Test
     void aJarWithoutAModelIsReported() {
@@ -96,7 +96,15 @@ class BuiltInTest {
                 "errors.txt",
                 "lookalikes.txt",
                 "prompts.txt",
-                "voices.txt");
+                "voices.txt",
+                "columns.txt",
+                "headlines.txt",
+                "html-more.jsonl.xz",
+                "text-news.jsonl.xz",
+                "recent/english.csv",
+                "recent/other-languages.csv",
+                // Read only for the sites and articles to exclude.
+                "recent/test.csv");
         String hash = "data.sha256.";
         assertThat(ParagraphClassifier.builtIn().model().manifest().keySet().stream()
                         .filter(key -> key.startsWith(hash))

@@ -38,13 +38,15 @@ class SafeguardsTest {
                 "Peru und Ecuador haben die Grenzbrücke wieder geöffnet, teilten beide Außenministerien mit. Soldaten hatten"
                         + " sie vor elf Tagen gesperrt, weil nachts billiger Treibstoff über den Fluss geschmuggelt wurde.",
             })
-    void otherLanguagesAreKeptForReview(String text) {
+    void otherLanguagesCanBeKeptForReview(String text) {
         Article article = ParagraphSplitter.split("a", text);
-        for (Verdict verdict : classifier().classify(article)) {
+        ParagraphClassifier keeping =
+                ParagraphClassifier.of(classifier().model().keepOtherLanguages());
+        for (Verdict verdict : keeping.classify(article)) {
             assertThat(verdict.basis()).isEqualTo(Basis.UNKNOWN_LANGUAGE);
             assertThat(verdict.decision()).isEqualTo(Decision.REVIEW);
             assertThat(verdict.probabilities().toArray()).containsExactly(0.5, 0.5);
-            Explanation why = classifier().explain(article, verdict.paragraph().index());
+            Explanation why = keeping.explain(article, verdict.paragraph().index());
             assertThat(why.reasons()).extracting(Reason::feature).containsExactly("unknown language");
             assertThat(why.score()).isZero();
         }

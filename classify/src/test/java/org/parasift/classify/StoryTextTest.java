@@ -61,7 +61,7 @@ class StoryTextTest {
     void storedModelsWithoutVoiceColumnsKeepTheirPredictions() {
         String joined = "Follow us on Twitter @AndesDaily Ecuador denies the charge and wants an apology.";
         List<String> columns = ParagraphClassifier.builtIn().model().secondColumns();
-        List<String> older = columns.subList(0, columns.size() - VoiceColumns.NAMES.size());
+        List<String> older = columns.subList(0, columns.indexOf(VoiceColumns.NAMES.get(0)));
         assertThat(byWordsAlone(columns).clean(STORY + joined).text()).contains(joined);
         assertThat(byWordsAlone(older).clean(STORY + joined).text()).doesNotContain(joined);
     }

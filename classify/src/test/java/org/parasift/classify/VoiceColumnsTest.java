@@ -47,7 +47,7 @@ class VoiceColumnsTest {
     void storedModelsWithoutTheseColumnsStillLoad() {
         Model model = ParagraphClassifier.builtIn().model();
         List<String> all = model.secondColumns();
-        List<String> older = all.subList(0, all.size() - VoiceColumns.NAMES.size());
+        List<String> older = all.subList(0, all.indexOf(VoiceColumns.NAMES.get(0)));
         Trees trees = Trees.builder(older, new double[] {3, -9}).build();
         List<Verdict> verdicts = ArticleCleaner.of(
                         ParagraphClassifier.of(model.anySubject().withSecondTrees(trees)))

@@ -16,7 +16,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.LabelFiles;
 
 /**
- * Which of the labelled files an article stands in: figures are told for each of them.
+ * Groups articles by label file, for reporting.
  *
  * @param of the set's name by the article's id
  * @param names of the sets, the main one first

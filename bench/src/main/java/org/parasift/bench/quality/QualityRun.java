@@ -34,7 +34,6 @@ import org.parasift.train.news.OtherLanguageTraining;
  * Cross-validates the built-in paragraph model by site. A model fitted on all data is also scored on the seeds and on pages from
  * other collections, neither of which is trained on.
  *
- * @param folder the data folder
  * @param labels the label files for its articles
  * @param seeds the folder of seed articles
  * @param folds the number of folds
@@ -70,8 +69,6 @@ public record QualityRun(
      * @param recipe the training settings
      * @param ablation whether to also train without each part of the recipe
      * @param progress receives a message before each step
-     * @return the report
-     * @throws IOException if the data cannot be read
      */
     public ScoreReport run(RecipeVariants recipe, boolean ablation, Consumer<String> progress) throws IOException {
         progress.accept("reading " + folder);
@@ -109,7 +106,7 @@ public record QualityRun(
                         row.counts() && !NewsData.isSpam(row) && row.text().length() > QUOTATION)
                 .map(Example::text)
                 .toList();
-        tables.add(RuleAblation.table(bySite, decisions, foreign, seed));
+        tables.add(RuleAblation.table(bySite, decisions, sets, foreign, seed));
         tables.add(spliced(results, all));
         tables.add(unseen.seeds(CorpusReader.readSeeds(seeds)));
         Path pages = folder.resolve("pages-eval.csv");

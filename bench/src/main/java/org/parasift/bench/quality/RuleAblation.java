@@ -22,14 +22,20 @@ final class RuleAblation {
     private RuleAblation() {}
 
     /** Returns the table; {@code foreign} has paragraphs in other languages, which are quoted in synthetic articles. */
-    static Table table(CrossValidation bySite, NewsDecisions decisions, List<String> foreign, long seed) {
+    static Table table(
+            CrossValidation bySite, NewsDecisions decisions, LabelledSets sets, List<String> foreign, long seed) {
         List<List<Example>> real = new ArrayList<>();
         List<List<Example>> synthetic = new ArrayList<>();
         for (int fold = 0; fold < bySite.folds().folds(); fold++) {
             real.add(bySite.folds().labelled(fold).stream()
                     .filter(Example::counts)
                     .toList());
-            synthetic.add(HeldOutSets.unusual(bySite.folds(), fold, foreign, seed));
+            synthetic.add(new ArrayList<>(HeldOutSets.unusual(bySite.folds(), fold, foreign, seed)));
+            TestSplices.LAYERED
+                    .make(HeldOutPools.of(bySite.folds(), fold, bySite.folds().data(), sets), seed)
+                    .stream()
+                    .filter(Example::counts)
+                    .forEach(synthetic.get(fold)::add);
         }
         List<Model> models = bySite.models().stream().map(decisions::applyTo).toList();
         List<List<Object>> rows = new ArrayList<>();

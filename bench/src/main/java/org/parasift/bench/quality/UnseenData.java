@@ -21,7 +21,7 @@ import org.parasift.train.news.NewsData;
  * @param seed the random seed for the bootstrap
  */
 record UnseenData(ParagraphClassifier classifier, long seed) {
-    private static final int MOST_NAMES = 20;
+    private static final int MAX_NAMES = 20;
 
     /** Counts the correct decisions on the seeds, for this model and the built-in one. */
     Table seeds(Corpus seeds) {
@@ -71,13 +71,13 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
                         .toList(),
                 seed);
         rows.add(figures("Parasift", own, own.averagePrecision()));
-        String some = copies.stream().sorted().limit(MOST_NAMES).collect(Collectors.joining(", "));
+        String some = copies.stream().sorted().limit(MAX_NAMES).collect(Collectors.joining(", "));
         return new Table(
                 "Pages from other collections",
                 "In pages-eval.csv, on-topic means the main text of a page. Excluded as near-duplicates of training data: "
                         + copies.size() + " of "
                         + pages.articles().size() + (copies.isEmpty() ? "" : ": ") + some
-                        + (copies.size() > MOST_NAMES ? " …" : "") + ".",
+                        + (copies.size() > MAX_NAMES ? " …" : "") + ".",
                 "Classifier | Rows | Spam | F1 | Precision | Recall | On-topic recall | Average precision",
                 rows);
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
+import org.parasift.classify.FixedRule;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.train.eval.Prediction;
@@ -30,7 +31,7 @@ public final class BuiltInTraining {
     private static final int FOLDS = 5;
     private static final int THREADS = 2;
 
-    /** The system property that names a folder for the fold models, which {@code bench quality --models} can then reuse. */
+    /** The system property that names a cache folder for the fold models, which {@code bench quality --models} also reads. */
     private static final String FOLD_MODELS = "parasift.foldModels";
 
     private BuiltInTraining() {}
@@ -58,12 +59,7 @@ public final class BuiltInTraining {
         progress.accept("training on " + data.labelled().size() + " paragraphs of articles and "
                 + data.pages().size() + " lines of pages; this takes several minutes");
         NewsFolds folds = NewsFolds.bySite(data, FOLDS, seed);
-        List<Model> models = models(folds, NewsSettings.BUILT_IN, seed, THREADS, progress);
-        String keep = System.getProperty(FOLD_MODELS);
-        for (int i = 0; keep != null && i < models.size(); i++) {
-            ModelFile.write(
-                    models.get(i), Files.createDirectories(Path.of(keep)).resolve("site-" + (i + 1) + ".psm"));
-        }
+        List<Model> models = cachedModels(folds, seed, progress);
         CrossValidation bySite = CrossValidation.of(folds, models.subList(0, FOLDS));
         Model model =
                 finish(bySite, models.get(FOLDS), NewsSettings.BUILT_IN, seed).model();
@@ -95,7 +91,36 @@ public final class BuiltInTraining {
             progress.accept(
                     "warning: the model has no topic filter, because " + TopicData.POOL + " or its labels are missing");
         }
-        return model.withManifest(manifest);
+        // In the ablation of bench quality, these rules save no story text.
+        return model.without(FixedRule.LONG_PARAGRAPH)
+                .without(FixedRule.SINGLE_LINE)
+                .withManifest(manifest);
+    }
+
+    /** Trains the paragraph models, or resumes from those that an earlier run with the same inputs has cached. */
+    private static List<Model> cachedModels(NewsFolds folds, long seed, Consumer<String> progress) throws IOException {
+        String cache = System.getProperty(FOLD_MODELS);
+        List<Path> files = new ArrayList<>();
+        List<Model> models = new ArrayList<>();
+        for (int i = 1; cache != null && i <= FOLDS + 1; i++) {
+            Path file = Files.createDirectories(Path.of(cache)).resolve("site-" + i + ".psm");
+            files.add(file);
+            if (Files.exists(file)) {
+                models.add(ModelFile.read(file));
+            }
+        }
+        String inputs = fingerprint(folds, NewsSettings.BUILT_IN, seed);
+        if (models.size() == FOLDS + 1
+                && models.stream()
+                        .allMatch(model -> inputs.equals(model.manifest().get(FINGERPRINT)))) {
+            progress.accept("resuming from the fold models in " + cache);
+            return models;
+        }
+        models = models(folds, NewsSettings.BUILT_IN, seed, THREADS, progress);
+        for (int i = 0; i < files.size(); i++) {
+            ModelFile.write(models.get(i), files.get(i));
+        }
+        return models;
     }
 
     /** Trains a model with other data or settings, fitting up to {@code threads} folds in parallel. */

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import org.parasift.classify.ContextRows;
@@ -12,28 +13,36 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.ColumnTable;
 
 /**
- * Holds the second-stage training rows, in one table for boilerplate and one for text from unrelated articles. One
- * model gives all first-stage scores, so add only articles that it was not trained on.
+ * Holds the training rows of the second stage, in one table for boilerplate and one for text from unrelated articles. One
+ * model gives all first-stage scores, so only articles that it was not trained on belong here.
  */
 final class ContextTable {
-    /** Word-based columns. The first-stage scores already include them, and they let the trees memorize sites. */
-    private static final Pattern HIDDEN =
+    /** Columns that identify sites rather than describe boilerplate. */
+    private static final Pattern HIDDEN = Pattern.compile("(text:other-subjects|memory:|shape:folded).*");
+
+    /** From wording and position, the trees for unrelated text would learn artefacts of the synthetic articles. */
+    private static final Pattern HIDDEN_FROM_FOREIGN =
             Pattern.compile("(text:(spam|headline|other-subjects)|cues:|position:|memory:|shape:folded).*");
 
-    /** Caps the weight of story lines, which is the article's ratio of spam to story so that losing them stays costly. */
-    private static final double MOST_BALANCE = 8;
+    /**
+     * In an article with {@code n} spam lines per story line, a story line has the weight {@code n}, up to this limit.
+     * Otherwise the many spam lines of a page would outvote it.
+     */
+    private static final double MAX_BALANCE = 8;
 
-    /** One in this many clear story paragraphs is used, with a correspondingly higher weight. */
-    private static final int EASY_SHARE = 10;
+    /** Lighter rows are sampled in proportion to their weight, which keeps the expected loss and saves time. */
+    private static final double MIN_WEIGHT = 0.5;
 
-    private static final float EASY_SPAM = -5;
-    private static final float OBVIOUS_SPAM = 4;
+    /** The same for rows that the first stage already gets right by a margin of {@link #EASY}. */
+    private static final double MIN_EASY_WEIGHT = 2.5;
+
+    private static final float EASY = 1.5f;
     private static final float EASY_FOREIGN = -4;
 
-    /** The weight of unrelated text, which occurs only in synthetic articles and is rare even there. */
+    /** The weight of text from unrelated articles, which is rare even in the synthetic articles. */
     private static final float WEIGHT_OF_FOREIGN = 3;
 
-    /** The weight of real story text as the negative class for unrelated text. */
+    /** The weight of a real article's own prose in the table for unrelated text. */
     private static final float WEIGHT_OF_OWN = 0.5f;
 
     private static final float WEIGHT_OF_WEB_PROSE = 0.05f;
@@ -43,24 +52,25 @@ final class ContextTable {
     private final ColumnTable foreignProse;
     private final int firstScore;
     private final int firstForeign;
-    private int easy;
-    private int easyForeign;
+    private final SplittableRandom random;
 
-    ContextTable(Model first) {
+    /** Creates empty tables whose first-stage scores come from {@code first}. */
+    ContextTable(Model first, long seed) {
+        random = new SplittableRandom(seed);
         List<String> columns = first.secondColumns();
         context = new ContextRows(first);
         siteSpam = new ColumnTable(columns, HIDDEN);
-        foreignProse = new ColumnTable(columns, HIDDEN);
+        foreignProse = new ColumnTable(columns, HIDDEN_FROM_FOREIGN);
         firstScore = columns.indexOf(ContextRows.FIRST_SCORE);
         firstForeign = columns.indexOf(ContextRows.FIRST_FOREIGN_SCORE);
     }
 
-    /** Rows that tell site spam, the second label, from the story. */
+    /** Returns the rows that separate boilerplate from the story. */
     ColumnTable siteSpam() {
         return siteSpam;
     }
 
-    /** Rows that tell prose of other stories, the second label, from the story's own. */
+    /** Returns the rows that separate unrelated text from the story. */
     ColumnTable foreignProse() {
         return foreignProse;
     }
@@ -98,30 +108,30 @@ final class ContextTable {
             for (Example row : joined.values()) {
                 float[] numbers = context.row(row.paragraph());
                 boolean spam = NewsData.isSpam(row);
-                boolean isEasy = spam ? numbers[firstScore] > OBVIOUS_SPAM : numbers[firstScore] < EASY_SPAM;
-                easy += isEasy ? 1 : 0;
-                if (!isEasy || easy % EASY_SHARE == 0) {
-                    double times = spam ? 1 : balance.getOrDefault(row.article().id(), 1.0);
-                    siteSpam.add(
-                            numbers, spam, (float) (weight.applyAsDouble(row) * times * (isEasy ? EASY_SHARE : 1)));
-                }
+                boolean isEasy = spam ? numbers[firstScore] > EASY : numbers[firstScore] < -EASY;
+                double times = spam ? 1 : balance.getOrDefault(row.article().id(), 1.0);
+                sample(
+                        siteSpam,
+                        numbers,
+                        spam,
+                        weight.applyAsDouble(row) * times,
+                        isEasy ? MIN_EASY_WEIGHT : MIN_WEIGHT);
                 boolean foreign = spliced && row.kind().equals(SyntheticArticles.BLURB);
                 if (foreign || !spam) {
-                    addForeign(numbers, foreign, ownWeight);
+                    double min = !foreign && numbers[firstForeign] < EASY_FOREIGN ? 2 * MIN_EASY_WEIGHT : MIN_WEIGHT;
+                    sample(foreignProse, numbers, foreign, foreign ? WEIGHT_OF_FOREIGN : ownWeight, min);
                 }
             }
         }
     }
 
-    private void addForeign(float[] numbers, boolean foreign, float weight) {
-        boolean isEasy = !foreign && numbers[firstForeign] < EASY_FOREIGN;
-        easyForeign += isEasy ? 1 : 0;
-        if (!isEasy || easyForeign % EASY_SHARE == 0) {
-            foreignProse.add(numbers, foreign, foreign ? WEIGHT_OF_FOREIGN : isEasy ? EASY_SHARE * weight : weight);
+    private void sample(ColumnTable table, float[] row, boolean spam, double weight, double minWeight) {
+        if (random.nextDouble() * minWeight < weight) {
+            table.add(row, spam, (float) Math.max(weight, minWeight));
         }
     }
 
-    /** Returns each article's ratio of spam lines to story lines, from 1 to {@link #MOST_BALANCE}. */
+    /** Returns the weight of each article's story lines. */
     private static Map<String, Double> balance(List<Example> rows) {
         Map<String, int[]> counts = new HashMap<>();
         for (Example row : rows) {
@@ -131,7 +141,7 @@ final class ContextTable {
         }
         Map<String, Double> balance = new HashMap<>();
         counts.forEach((id, count) ->
-                balance.put(id, Math.max(1, Math.min(MOST_BALANCE, count[1] / (double) Math.max(1, count[0])))));
+                balance.put(id, Math.max(1, Math.min(MAX_BALANCE, count[1] / (double) Math.max(1, count[0])))));
         return balance;
     }
 }

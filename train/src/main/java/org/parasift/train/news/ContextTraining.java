@@ -21,7 +21,7 @@ import org.parasift.train.fit.TreeSpec;
 
 /** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
 public final class ContextTraining {
-    private static final TreeSpec SITE_SPAM = new TreeSpec(220, 5, 0.1, 0.8, 0.4, 2, 5);
+    private static final TreeSpec SITE_SPAM = new TreeSpec(280, 5, 0.13, 0.8, 0.4, 2, 5);
     private static final TreeSpec FOREIGN_PROSE = new TreeSpec(70, 5, 0.14, 0.8, 0.4, 5, 5);
 
     /** Synthetic articles and pages for each fold: {@link SyntheticPages}, {@link SyntheticLayouts}, {@link SyntheticArticles}. */
@@ -30,6 +30,9 @@ public final class ContextTraining {
     private static final int LAYOUTS = 500;
     private static final int SPLICES = 1000;
     private static final int DAMAGED = 2600;
+
+    /** The weight of labelled articles that were drawn at random, and so resemble what users have. */
+    private static final double WEIGHT_OF_RANDOM = 2;
 
     private static final double WEIGHT_OF_SPLICES = 0.08;
     private static final double WEIGHT_OF_LAYOUTS = 0.35;
@@ -71,8 +74,11 @@ public final class ContextTraining {
                     Map<Boolean, List<Example>> isWeb = folds.pages(fold).stream()
                             .filter(row -> !WrittenTexts.isWritten(row))
                             .collect(Collectors.partitioningBy(NewsData::isWebPage));
-                    ContextTable table = new ContextTable(first.models().get(fold));
-                    table.add(folds.labelled(fold), sites::of);
+                    ContextTable table = new ContextTable(first.models().get(fold), seed + fold);
+                    table.add(
+                            folds.labelled(fold),
+                            row -> sites.of(row)
+                                    * (labelled.chosen().contains(row.article().id()) ? 1 : WEIGHT_OF_RANDOM));
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);
                     table.addWebPages(isWeb.getOrDefault(true, List.of()), row -> WEIGHT_OF_WEB * webSites.of(row));
                     addSynthetic(table, fold);

@@ -31,10 +31,10 @@ final class ContrastiveTuning {
     private static final int FEWEST_ARTICLES = 16;
 
     /** The maximum number of random paragraphs that represent the rest of an article. */
-    private static final int MOST_OTHERS = 8;
+    private static final int MAX_OTHERS = 8;
 
     /** The maximum number of draws that an article adds to an epoch, at one per paragraph. */
-    private static final int MOST_DRAWS = 40;
+    private static final int MAX_DRAWS = 40;
 
     private static final float FIRST_SQUARE = 1e-8f;
     private static final float SHORTEST = 1e-6f;
@@ -91,7 +91,7 @@ final class ContrastiveTuning {
 
     private void run(int epochs) {
         int draws = Arrays.stream(articles)
-                .mapToInt(article -> Math.min(MOST_DRAWS, article.length))
+                .mapToInt(article -> Math.min(MAX_DRAWS, article.length))
                 .sum();
         int steps = Math.max(1, draws / BATCH);
         for (int epoch = 0; epoch < epochs; epoch++) {
@@ -188,7 +188,7 @@ final class ContrastiveTuning {
         int[][] others = new int[article.length - 1][];
         System.arraycopy(article, 0, others, 0, own);
         System.arraycopy(article, own + 1, others, own, others.length - own);
-        int count = Math.min(MOST_OTHERS, others.length);
+        int count = Math.min(MAX_OTHERS, others.length);
         for (int i = 0; i < count && count < others.length; i++) {
             int other = i + random.nextInt(others.length - i);
             int[] kept = others[other];

@@ -23,7 +23,7 @@ import org.parasift.token.Tokens;
  * Goldberg and Dagan 2015). They are scaled to the word's idf and refined by {@link ContrastiveTuning}.
  */
 final class LexiconLearner {
-    private static final int LEAST_ARTICLES = 3;
+    private static final int MIN_ARTICLES = 3;
 
     /** Shorter paragraphs say too little about their article. */
     private static final int PROSE_WORDS = 8;
@@ -38,7 +38,7 @@ final class LexiconLearner {
             contentWords(article, tokenizer).forEach(word -> frequency.merge(word, 1, Integer::sum));
         }
         long[] keys = frequency.entrySet().stream()
-                .filter(entry -> entry.getValue() >= LEAST_ARTICLES)
+                .filter(entry -> entry.getValue() >= MIN_ARTICLES)
                 .sorted(Comparator.comparingInt((Map.Entry<Long, Integer> entry) -> -entry.getValue())
                         .thenComparing(Map.Entry::getKey))
                 .limit(words)
@@ -54,7 +54,7 @@ final class LexiconLearner {
         for (int i = 0; i < keys.length; i++) {
             idf[i] = (float) StrictMath.log((documents + 1.0) / (frequency.getOrDefault(keys[i], 0) + 1.0));
         }
-        float unknown = (float) StrictMath.log((documents + 1.0) / LEAST_ARTICLES);
+        float unknown = (float) StrictMath.log((documents + 1.0) / MIN_ARTICLES);
         // Few articles or words span few dimensions; what is beyond them would be noise.
         int some = Math.min(dimensions, Math.min(prose.size(), keys.length) / 2 - SparseMatrix.SPARE);
         if (some <= 0) {

@@ -22,9 +22,9 @@ import org.parasift.train.fit.TooFewRowsException;
  */
 public final class NewsPreset {
     private static final int FOLDS = 5;
-    private static final int LEAST_ARTICLES = 10;
-    private static final int LEAST_SPAM = 20;
-    private static final int LEAST_UNLABELLED = 200;
+    private static final int MIN_ARTICLES = 10;
+    private static final int MIN_SPAM = 20;
+    private static final int MIN_UNLABELLED = 200;
 
     /** With fewer sites, the folds that text scores are trained on are cut by article. */
     private static final int MANY_SITES = 10;
@@ -119,19 +119,19 @@ public final class NewsPreset {
                     String.join(" and ", NewsData.LABELS));
         }
         long spam = corpus.counted().stream().filter(NewsData::isSpam).count();
-        if (corpus.articles().size() < LEAST_ARTICLES || spam < LEAST_SPAM) {
+        if (corpus.articles().size() < MIN_ARTICLES || spam < MIN_SPAM) {
             throw new InputException(
                     corpus.file(),
                     0,
                     corpus.articles().size() + " articles with " + spam + " spam paragraphs",
-                    LEAST_ARTICLES + " articles and " + LEAST_SPAM + " spam paragraphs or more; 'adapt' needs fewer");
+                    MIN_ARTICLES + " articles and " + MIN_SPAM + " spam paragraphs or more; 'adapt' needs fewer");
         }
-        if (unlabelled.size() < LEAST_UNLABELLED) {
+        if (unlabelled.size() < MIN_UNLABELLED) {
             throw new InputException(
                     "--unlabelled",
                     0,
                     unlabelled.size() + " articles",
-                    LEAST_UNLABELLED + " or more; 'adapt' needs fewer");
+                    MIN_UNLABELLED + " or more; 'adapt' needs fewer");
         }
     }
 

@@ -34,10 +34,10 @@ public final class OtherLanguageTraining {
 
     private static final String ENGLISH = "en";
     private static final TreeSpec FIRST = new TreeSpec(50, 5, 0.2, 0.8, 0.35, 3, 10);
-    private static final TreeSpec SECOND = new TreeSpec(160, 6, 0.08, 0.8, 0.25, 10, 30);
+    private static final TreeSpec SECOND = new TreeSpec(200, 5, 0.1, 0.8, 0.25, 10, 30);
 
     /** The log-odds added to every score, so that doubtful lines are kept. */
-    private static final double CAUTION = -0.5;
+    private static final double CAUTION = -0.8;
 
     /** The weight of a text in another language, relative to an English one. */
     private static final double FOREIGN_WEIGHT = 2.5;

@@ -15,7 +15,7 @@ final class PmiMatrix {
     private static final double SMOOTHING = 0.75;
 
     /** Larger corpora are sampled by article, to save memory. */
-    static final int MOST_WORDS = 1 << 24;
+    static final int MAX_WORDS = 1 << 24;
 
     /** Marks a paragraph boundary. */
     private static final int GAP = -1;
@@ -35,7 +35,7 @@ final class PmiMatrix {
                 .flatMap(Arrays::stream)
                 .mapToLong(paragraph -> paragraph.length)
                 .sum();
-        int step = (int) (length / MOST_WORDS) + 1;
+        int step = (int) (length / MAX_WORDS) + 1;
         text = IntStream.range(0, articles.size())
                 .filter(article -> article % step == 0)
                 .mapToObj(articles::get)

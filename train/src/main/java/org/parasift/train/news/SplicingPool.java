@@ -24,9 +24,9 @@ public record SplicingPool(
     /** A host's prose is on-topic from this many words. */
     static final int PROSE_WORDS = 12;
 
-    private static final int LEAST_PARAGRAPHS = 6;
-    private static final int MOST_PARAGRAPHS = 60;
-    private static final int LEAST_TITLE_WORDS = 4;
+    private static final int MIN_PARAGRAPHS = 6;
+    private static final int MAX_PARAGRAPHS = 60;
+    private static final int MIN_TITLE_WORDS = 4;
 
     public SplicingPool {
         hosts = List.copyOf(hosts);
@@ -41,15 +41,15 @@ public record SplicingPool(
         // If no subject is known, any article may be put into any other.
         boolean filed = pool.stream().anyMatch(article -> article.subject() != ArticleSubject.UNCLEAR);
         Predicate<RawArticle> isHost = article -> (!filed || article.subject() != ArticleSubject.OTHER)
-                && article.article().paragraphs().size() >= LEAST_PARAGRAPHS
-                && article.article().paragraphs().size() <= MOST_PARAGRAPHS;
+                && article.article().paragraphs().size() >= MIN_PARAGRAPHS
+                && article.article().paragraphs().size() <= MAX_PARAGRAPHS;
         List<RawArticle> alike = pool.stream().filter(isHost).toList();
         // Without subjects it is the preset's data, whose few labelled articles make bad hosts.
         Stream<RawArticle> labelled = filed ? withoutForeignProse(data).filter(isHost) : Stream.empty();
         List<String> titles = new ArrayList<>();
         pool.stream()
                 .map(RawArticle::title)
-                .filter(title -> Sentences.words(title) >= LEAST_TITLE_WORDS)
+                .filter(title -> Sentences.words(title) >= MIN_TITLE_WORDS)
                 .forEach(titles::add);
         for (int i = 1; i < data.headlines().size(); i += TextScoreTraining.HEADLINE_SHARE) {
             titles.add(data.headlines().get(i));
@@ -61,12 +61,12 @@ public record SplicingPool(
                 titles);
     }
 
-    /** Articles without labels that share nothing with labelled ones and teach what is known of words and lines. */
+    /** Returns the unlabelled articles that train the lexicon. None is a near-duplicate of a labelled one. */
     static List<RawArticle> teaching(NewsData data) {
         return unlabelled(data, true);
     }
 
-    /** Articles without labels that share nothing with labelled or {@link #teaching} ones. */
+    /** Returns the other unlabelled articles without a labelled near-duplicate. */
     static List<RawArticle> spliced(NewsData data) {
         return unlabelled(data, false);
     }

@@ -31,11 +31,11 @@ final class StoryPassages {
 
     /** Adds one kind of passage, chosen at random. */
     void add() {
-        switch (random.nextInt(13)) {
+        switch (random.nextInt(15)) {
             case 0, 1 -> notes();
             case 2 -> posts();
             case 3, 4 -> roundUp();
-            case 5, 6, 7 -> column();
+            case 5, 6, 7, 13, 14 -> column();
             case 8 -> repeatedAnswers();
             case 9 -> repeatedReports();
             case 10 -> recurringHeadings();
@@ -103,13 +103,16 @@ final class StoryPassages {
                     && random.nextInt(3) > 0);
         }
         parts.add(random.nextInt(Math.min(2, parts.size()) + 1), kept(columnParagraph()));
-        for (int left = 2 + random.nextInt(5); left > 0; left--) {
+        for (int left = 3 + random.nextInt(7); left > 0; left--) {
             parts.add(1 + random.nextInt(parts.size()), kept(columnParagraph()));
         }
     }
 
     private String columnParagraph() {
         String text = draft.pool.written(WrittenTexts.COLUMNS, "opinions");
+        if (random.nextInt(12) == 0) {
+            return draft.pool.written(WrittenTexts.LOOKALIKES, "opinions");
+        }
         return random.nextInt(4) == 0 ? text + " " + draft.pool.written(WrittenTexts.COLUMNS, "opinions") : text;
     }
 

@@ -22,7 +22,7 @@ import org.parasift.train.corpus.Example;
 final class SyntheticDamage {
     private static final int BRIEF_EVERY = 3;
 
-    private static final int PASSAGE_EVERY = 3;
+    private static final int PASSAGE_EVERY = 2;
 
     private static final int LINE_EVERY = 3;
 

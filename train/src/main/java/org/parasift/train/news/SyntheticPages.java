@@ -14,7 +14,7 @@ final class SyntheticPages {
     private static final String PREFIX = "page-";
 
     /** The minimum number of lines in a menu or footer. */
-    private static final int LEAST_LINES = 5;
+    private static final int MIN_LINES = 5;
 
     private SyntheticPages() {}
 
@@ -33,10 +33,10 @@ final class SyntheticPages {
             while (last > first && NewsData.isSpam(page.get(last - 1))) {
                 last--;
             }
-            if (first < last && first >= LEAST_LINES) {
+            if (first < last && first >= MIN_LINES) {
                 heads.add(page.subList(0, first));
             }
-            if (first < last && page.size() - last >= LEAST_LINES) {
+            if (first < last && page.size() - last >= MIN_LINES) {
                 feet.add(page.subList(last, page.size()));
             }
         }

@@ -95,7 +95,7 @@ final class TextScoreTraining {
         }
     }
 
-    /** Scores trained without a fold; without fold -1, which has no sites, they are trained on everything. */
+    /** Trains the scores without a fold, or on all data if it is -1. */
     TextScorer without(int fold) {
         List<TextScoreFitter.Score> scores = new ArrayList<>();
         scores.add(spam.fit(others(spamFold, fold), seed));

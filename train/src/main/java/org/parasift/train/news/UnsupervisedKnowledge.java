@@ -15,7 +15,7 @@ import org.parasift.train.fit.TooFewRowsException;
  */
 public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
     /** The minimum number of stories that contain a stored line. */
-    private static final int LEAST_STORIES = 2;
+    private static final int MIN_STORIES = 2;
 
     /** Learns both versions; throws {@link TooFewRowsException} if there are too few unlabelled articles. */
     public static UnsupervisedKnowledge learn(NewsData data, NewsSettings settings, long seed) {
@@ -23,8 +23,8 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
         List<Knowledge> both = Stream.of(true, false)
                 .parallel()
                 .map(growing -> growing
-                        ? of(data, SplicingPool.teaching(data), LEAST_STORIES, settings, seed)
-                        : of(data, data.raw(), LEAST_STORIES + 1, settings, seed))
+                        ? of(data, SplicingPool.teaching(data), MIN_STORIES, settings, seed)
+                        : of(data, data.raw(), MIN_STORIES + 1, settings, seed))
                 .toList();
         return new UnsupervisedKnowledge(both.get(0), both.get(1));
     }

@@ -44,8 +44,8 @@ final class WebPages {
     private static final double COVERAGE = 0.7;
 
     private static final int LONG_PROSE = 20;
-    private static final int MOST_OMITTED = 12;
-    private static final int MOST_BLOCKS = 500;
+    private static final int MAX_OMITTED = 12;
+    private static final int MAX_BLOCKS = 500;
 
     /** The headline is at most this many blocks above the first paragraph. */
     private static final int HEADER = 25;
@@ -77,7 +77,7 @@ final class WebPages {
                 .filter(b -> words.get(b).size() >= 2 * GRAM && !blocks.get(b).isLink())
                 .filter(b -> body.match(words.get(b)) >= MATCH)
                 .toArray();
-        if (story.length == 0 || blocks.size() > MOST_BLOCKS) {
+        if (story.length == 0 || blocks.size() > MAX_BLOCKS) {
             return List.of();
         }
         int first = story[0];
@@ -95,7 +95,7 @@ final class WebPages {
         boolean isLive = words.stream()
                         .filter(own -> own.size() >= LONG_PROSE && body.match(own) < MATCH)
                         .count()
-                > MOST_OMITTED;
+                > MAX_OMITTED;
         List<SyntheticParagraph> whole = new ArrayList<>();
         List<SyntheticParagraph> extract = new ArrayList<>();
         Set<List<String>> seen = new HashSet<>();

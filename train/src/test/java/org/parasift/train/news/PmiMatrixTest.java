@@ -64,8 +64,8 @@ class PmiMatrixTest {
 
     @Test
     void ofTooLongTextsEverySecondArticleIsLookedAt() {
-        List<int[][]> articles = List.of(
-                new int[][] {{0, 1}}, new int[][] {{2, 3}, new int[PmiMatrix.MOST_WORDS]}, new int[][] {{4, 5}});
+        List<int[][]> articles =
+                List.of(new int[][] {{0, 1}}, new int[][] {{2, 3}, new int[PmiMatrix.MAX_WORDS]}, new int[][] {{4, 5}});
         float[][] places = PmiMatrix.of(articles, WORDS).columnVectors(8, 1);
         assertThat(square(places[0])).isPositive();
         assertThat(square(places[2])).isZero();
