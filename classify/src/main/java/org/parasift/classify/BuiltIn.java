@@ -12,10 +12,6 @@ final class BuiltIn {
         T read(InputStream in) throws IOException;
     }
 
-    static Model model(String resource) {
-        return read(resource, ModelFile::read);
-    }
-
     static <T> T read(String resource, Parser<T> parser) {
         try (InputStream in = BuiltIn.class.getResourceAsStream(resource)) {
             if (in == null) {

@@ -77,17 +77,17 @@ public final class MarkupModel {
      * @throws ModelFormatException if the bytes are not a markup model that this version can use
      */
     public static MarkupModel read(InputStream in) throws IOException {
-        return readSections(ModelFile.open(in.readAllBytes()));
+        return readSections(ModelContainer.open(in.readAllBytes()));
     }
 
     static MarkupModel readSections(ModelReader in) {
-        Map<String, ModelReader> sections = ModelSections.sections(in, SECTIONS);
+        Map<String, ModelReader> sections = ModelContainer.sections(in, SECTIONS);
         try {
             MarkupModel model = of(
-                    new Trees(ModelSections.all(sections, "MRK1", TreeSection::read)),
-                    new Trees(ModelSections.all(sections, "MRK2", TreeSection::read)),
-                    ModelSections.all(sections, "MANI", ModelSections::readManifest));
-            return new MarkupModel(model.first, model.second, model.manifest, ModelSections.readOmitted(sections));
+                    new Trees(ModelContainer.all(sections, "MRK1", TreeSection::read)),
+                    new Trees(ModelContainer.all(sections, "MRK2", TreeSection::read)),
+                    ModelContainer.all(sections, "MANI", ModelContainer::readManifest));
+            return new MarkupModel(model.first, model.second, model.manifest, ModelContainer.readOmitted(sections));
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
@@ -100,14 +100,14 @@ public final class MarkupModel {
      * @throws IOException if writing fails
      */
     public void write(OutputStream out) throws IOException {
-        out.write(ModelFile.container(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections));
+        out.write(ModelContainer.container(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections));
     }
 
     void writeSections(DataOutputStream file) throws IOException {
-        ModelSections.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
-        ModelSections.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
-        ModelSections.writeOmitted(omitted, file);
-        ModelSections.section("MANI", file, to -> ModelSections.writeManifest(manifest, to));
+        ModelContainer.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
+        ModelContainer.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
+        ModelContainer.writeOmitted(omitted, file);
+        ModelContainer.section("MANI", file, to -> ModelContainer.writeManifest(manifest, to));
     }
 
     /**

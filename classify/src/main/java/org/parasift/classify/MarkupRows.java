@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.markup.BlockFeatures;
+import org.parasift.classify.internal.markup.BlockRoles;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.StoryParts;
 import org.parasift.classify.internal.markup.TextPage;
@@ -63,6 +64,7 @@ public final class MarkupRows {
     /** Extracts the features; {@code withRoles} is false for models of format version 3. */
     static MarkupRows of(PageTree tree, boolean withRoles) {
         BlockFeatures features = new BlockFeatures(tree, withRoles);
+        new BlockRoles(features).addFirst();
         return new MarkupRows(tree, features, List.of(features.first()));
     }
 
@@ -100,7 +102,7 @@ public final class MarkupRows {
     MarkupRows secondStage(double[] firstScores) {
         double[] story = new double[firstScores.length];
         Arrays.setAll(story, i -> Link.logistic(-firstScores[i]));
-        return new MarkupRows(tree, features, List.of(features.first(), features.second(story)));
+        return new MarkupRows(tree, features, List.of(features.first(), new BlockRoles(features).second(story)));
     }
 
     /** {@return the column names} */

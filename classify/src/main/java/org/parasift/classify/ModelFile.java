@@ -1,7 +1,5 @@
 package org.parasift.classify;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -11,9 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
-import java.util.zip.CRC32C;
-import java.util.zip.CheckedOutputStream;
 
 /**
  * Reads and writes the {@code .psm} format: a header, tagged sections and a checksum. See docs/reference/model-format.md.
@@ -21,11 +16,6 @@ import java.util.zip.CheckedOutputStream;
  * proportional to the file size. The same model always gives the same bytes.
  */
 public final class ModelFile {
-    /** The file signature. Its last four bytes detect text-mode conversion. */
-    static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
-
-    /** The newest version that is read and written. */
-    static final int VERSION = 4;
 
     /** The longest chain of symbolic links that operating systems follow. */
     private static final int MAX_LINKS = 40;
@@ -78,7 +68,7 @@ public final class ModelFile {
      * @throws IOException if writing fails
      */
     public static void write(Model model, OutputStream out) throws IOException {
-        container(ModelSections.version(model), to -> ModelSections.write(model, to), out);
+        ModelContainer.container(ModelSections.version(model), to -> ModelSections.write(model, to), out);
     }
 
     /**
@@ -113,64 +103,10 @@ public final class ModelFile {
     }
 
     static byte[] bytes(Model model) {
-        return container(ModelSections.version(model), out -> ModelSections.write(model, out));
-    }
-
-    /** Writes the sections of a file. */
-    interface Sections {
-        void write(DataOutputStream out) throws IOException;
-    }
-
-    /** Wraps sections in the header and checksum. */
-    static byte[] container(int version, Sections sections) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            container(version, sections, bytes);
-        } catch (IOException e) {
-            throw new IllegalStateException("writing into memory", e);
-        }
-        return bytes.toByteArray();
-    }
-
-    private static void container(int version, Sections sections, OutputStream target) throws IOException {
-        CRC32C sum = new CRC32C();
-        DataOutputStream out = new DataOutputStream(new CheckedOutputStream(target, sum));
-        out.write(MAGIC);
-        out.writeInt(version);
-        sections.write(out);
-        out.writeInt((int) sum.getValue());
+        return ModelContainer.container(ModelSections.version(model), out -> ModelSections.write(model, out));
     }
 
     static Model parse(byte[] bytes) {
-        return ModelSections.read(open(bytes));
-    }
-
-    /** Verifies the header and checksum, and returns a reader positioned at the first section. */
-    static ModelReader open(byte[] bytes) {
-        int differs = Arrays.mismatch(MAGIC, bytes);
-        if (differs >= 0 && differs < MAGIC.length) {
-            throw new ModelFormatException("not a Parasift model: "
-                    + (differs == bytes.length
-                            ? "it ends after " + bytes.length + " bytes"
-                            : "byte " + differs + " does not match the file signature"));
-        }
-        if (bytes.length < MAGIC.length + 8) {
-            throw new ModelFormatException("truncated: it ends after " + bytes.length + " bytes");
-        }
-        ModelReader in = new ModelReader(bytes, bytes.length - 4);
-        in.skip(MAGIC.length);
-        int version = in.readInt("version");
-        if (version < 1 || version > VERSION) {
-            throw new ModelFormatException("format version " + Integer.toUnsignedString(version)
-                    + " (this program reads versions 1 to " + VERSION + ")");
-        }
-        CRC32C sum = new CRC32C();
-        sum.update(bytes, 0, bytes.length - 4);
-        int written = ByteBuffer.wrap(bytes).getInt(bytes.length - 4);
-        if ((int) sum.getValue() != written) {
-            throw new ModelFormatException("damaged or truncated: checksum " + Integer.toHexString((int) sum.getValue())
-                    + " of " + bytes.length + " bytes, " + Integer.toHexString(written) + " is stored in the file");
-        }
-        return in;
+        return ModelSections.read(ModelContainer.open(bytes));
     }
 }

@@ -1,15 +1,16 @@
 package org.parasift.classify;
 
+import static org.parasift.classify.ModelContainer.all;
+import static org.parasift.classify.ModelContainer.optional;
+import static org.parasift.classify.ModelContainer.section;
+
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -80,14 +81,14 @@ final class ModelSections {
         optional("TOPV", out, extendedTopic(model), TopicModel::writeExtension);
         optional("FINE", out, model.fineTuning(), FineTuning::write);
         optional("LANG", out, model.otherLanguages(), MarkupModel::writeSections);
-        writeOmitted(model.omittedRules(), out);
+        ModelContainer.writeOmitted(model.omittedRules(), out);
         section("CALI", out, to -> CalibrationSection.write(model.calibration(), to));
         section("POLI", out, to -> {
             to.writeText(model.policy().dropLabel());
             to.writeDouble(model.policy().review());
             to.writeDouble(model.policy().drop());
         });
-        section("MANI", out, to -> writeManifest(model.manifest(), to));
+        section("MANI", out, to -> ModelContainer.writeManifest(model.manifest(), to));
         section("NAME", out, to -> {
             to.writeInt(model.names().size());
             for (Map.Entry<Long, String> entry : model.names().entrySet()) {
@@ -107,7 +108,7 @@ final class ModelSections {
     }
 
     static Model read(ModelReader in) {
-        Map<String, ModelReader> sections = sections(in, List.of(TAGS));
+        Map<String, ModelReader> sections = ModelContainer.sections(in, List.of(TAGS));
         try {
             List<VectorTable> tables = sections.containsKey("VECS")
                     ? List.of(all(sections, "VECS", ModelSections::readVectors))
@@ -144,7 +145,7 @@ final class ModelSections {
                             "POLI",
                             from -> new DecisionPolicy(
                                     from.readText("drop label"), from.readDouble("review"), from.readDouble("drop"))),
-                    all(sections, "MANI", ModelSections::readManifest),
+                    all(sections, "MANI", ModelContainer::readManifest),
                     all(sections, "NAME", ModelSections::readNames),
                     all(sections, "GOLD", from -> readSelfChecks(from, labels.size())));
             ModelParts parts = new ModelParts(
@@ -156,7 +157,7 @@ final class ModelSections {
                     readTopic(sections),
                     optional(sections, "FINE", FineTuning::read).orElse(null),
                     optional(sections, "LANG", MarkupModel::readSections).orElse(null),
-                    readOmitted(sections));
+                    ModelContainer.readOmitted(sections));
             Model model = new Model(parts, metadata);
             Session session = new Session(model.pipeline());
             model.selfChecks().forEach(check -> check.verify(session.scoreOnly(check.text()), labels));
@@ -174,55 +175,6 @@ final class ModelSections {
         return sections.containsKey("TOPV")
                 ? all(sections, "TOPV", all(sections, "TOPC", TopicFilter::read)::readExtension)
                 : optional(sections, "TOPC", TopicFilter::read).orElse(null);
-    }
-
-    /** Splits a file into its sections, which must appear in the order of the given tags. */
-    static Map<String, ModelReader> sections(ModelReader in, List<String> tags) {
-        Map<String, ModelReader> sections = new LinkedHashMap<>();
-        int at = -1;
-        while (in.hasMore()) {
-            StringBuilder tag = new StringBuilder();
-            for (int i = 0; i < 4; i++) {
-                tag.append((char) in.readByte("section tag"));
-            }
-            String name = tag.toString();
-            int place = tags.indexOf(name);
-            if (place < 0 && name.equals("MRK1")) {
-                throw new ModelFormatException("this is a markup model (use --markup-model)");
-            }
-            if (place <= at) {
-                throw new ModelFormatException("section '" + name + "' "
-                        + (place < 0 ? "is unknown to this version" : "is repeated or out of order"));
-            }
-            at = place;
-            sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));
-        }
-        return sections;
-    }
-
-    static void writeOmitted(Set<FixedRule> rules, DataOutputStream out) throws IOException {
-        optional("OMIT", out, Optional.of(rules).filter(some -> !some.isEmpty()), FixedRule::write);
-    }
-
-    static Set<FixedRule> readOmitted(Map<String, ModelReader> sections) {
-        return optional(sections, "OMIT", FixedRule::read).orElse(Set.of());
-    }
-
-    static void writeManifest(SortedMap<String, String> manifest, ModelWriter to) throws IOException {
-        to.writeInt(manifest.size());
-        for (Map.Entry<String, String> entry : manifest.entrySet()) {
-            to.writeText(entry.getKey());
-            to.writeText(entry.getValue());
-        }
-    }
-
-    static SortedMap<String, String> readManifest(ModelReader from) {
-        SortedMap<String, String> manifest = new TreeMap<>();
-        int count = from.readCount(8, "manifest");
-        for (int i = 0; i < count; i++) {
-            manifest.put(from.readText("manifest key"), from.readText("manifest value"));
-        }
-        return manifest;
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {
@@ -244,49 +196,5 @@ final class ModelSections {
             checks.add(new SelfCheck(text, Arrays.stream(probabilities).boxed().toList()));
         }
         return checks;
-    }
-
-    private static <T> Optional<T> optional(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
-        return sections.containsKey(tag) ? Optional.of(all(sections, tag, reader)) : Optional.empty();
-    }
-
-    /** Reads a section and verifies that no bytes remain. */
-    static <T> T all(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
-        ModelReader from = sections.get(tag);
-        if (from == null) {
-            throw new ModelFormatException("section " + tag + " is missing");
-        }
-        T read = reader.read(from);
-        from.end("section " + tag);
-        return read;
-    }
-
-    interface Reader<T> {
-        T read(ModelReader from);
-    }
-
-    interface Writer {
-        void write(ModelWriter to) throws IOException;
-    }
-
-    private interface PartWriter<T> {
-        void write(T part, ModelWriter to) throws IOException;
-    }
-
-    private static <T> void optional(String tag, DataOutputStream out, Optional<T> part, PartWriter<T> writer)
-            throws IOException {
-        if (part.isPresent()) {
-            section(tag, out, to -> writer.write(part.get(), to));
-        }
-    }
-
-    static void section(String tag, DataOutputStream out, Writer writer) throws IOException {
-        ChunkedBuffer bytes = new ChunkedBuffer();
-        try (ModelWriter to = new ModelWriter(bytes)) {
-            writer.write(to);
-        }
-        out.write(tag.getBytes(StandardCharsets.US_ASCII));
-        out.writeInt(bytes.size());
-        bytes.writeTo(out);
     }
 }

@@ -60,7 +60,8 @@ public final class ParagraphClassifier {
         synchronized (ParagraphClassifier.class) {
             ParagraphClassifier classifier = builtIn;
             if (classifier == null) {
-                classifier = of(BuiltIn.model("news.psm")).withMarkup(MarkupModel::builtIn);
+                classifier =
+                        of(BuiltIn.<Model>read("news.psm", ModelFile::read)).withMarkup(MarkupModel::builtIn);
                 builtIn = classifier;
             }
             return classifier;

@@ -17,7 +17,7 @@ class BuiltInTest {
 
     @Test
     void aJarWithoutAModelIsReported() {
-        assertThatThrownBy(() -> BuiltIn.model("none.psm"))
+        assertThatThrownBy(() -> BuiltIn.read("none.psm", ModelFile::read))
                 .isInstanceOf(ModelFormatException.class)
                 .hasMessageContainingAll("no built-in model", "none.psm", "load your own model");
     }

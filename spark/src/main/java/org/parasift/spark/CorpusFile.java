@@ -139,7 +139,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 .findFirst();
         boolean bareAreParquet = false;
         if (bare.isPresent()) {
-            Path path = SliceReader.path(bare.get().name);
+            Path path = path(bare.get().name);
             try (InputStream in = path.getFileSystem(configuration).open(path)) {
                 bareAreParquet = DataReaders.beginsParquet(in.readNBytes(4));
             }
@@ -165,5 +165,10 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         }
         sum.update(']');
         return Long.toHexString(sum.getValue());
+    }
+
+    /** Returns a file's URI, even for a local file when Hadoop has another default file system. */
+    static Path path(String name) {
+        return name.startsWith("/") ? new Path("file", null, name) : new Path(name);
     }
 }

@@ -78,7 +78,8 @@ final class SliceReader implements Serializable {
     /** Reads a Parquet footer, retrying errors as {@link #open} does. */
     ParquetFooter footer(String file) throws IOException {
         try {
-            return ParquetFooter.of(file, path(file), configuration.value().value());
+            return ParquetFooter.of(
+                    file, CorpusFile.path(file), configuration.value().value());
         } catch (IOException | RuntimeException e) { // Parquet throws both
             if (!isLastAttempt()) {
                 throw e;
@@ -96,14 +97,9 @@ final class SliceReader implements Serializable {
         return open(slice.files().get(0), slice);
     }
 
-    /** Returns a file's URI, even for a local file when Hadoop has another default file system. */
-    static Path path(String name) {
-        return name.startsWith("/") ? new Path("file", null, name) : new Path(name);
-    }
-
     /** Returns the URI as a Spark glob pattern, with special characters escaped. */
     static String pattern(String name) {
-        return path(name.replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0")).toString();
+        return CorpusFile.path(name.replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0")).toString();
     }
 
     /**
@@ -113,7 +109,7 @@ final class SliceReader implements Serializable {
     private InputStream open(String name, Slice slice) throws IOException {
         boolean last = isLastAttempt();
         try {
-            Path path = path(name);
+            Path path = CorpusFile.path(name);
             FSDataInputStream in =
                     path.getFileSystem(configuration.value().value()).open(path);
             in.seek(slice.from());

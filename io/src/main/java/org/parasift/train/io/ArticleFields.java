@@ -2,7 +2,6 @@ package org.parasift.train.io;
 
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * if the first record has a number in it. Not thread-safe.
  */
 final class ArticleFields {
-    private static final Pattern GENERIC = Pattern.compile("position|pos|order|seq|sequence|index|idx|line.*");
-
     private final RecordOptions options;
     private final Notices notices;
     private boolean known;
@@ -35,17 +32,7 @@ final class ArticleFields {
         return names.containsKey(Field.ARTICLE)
                 && !fields.isNamed(Field.ARTICLE)
                 && !fields.isNamed(Field.PARAGRAPH)
-                && isGeneric(names.getOrDefault(Field.PARAGRAPH, ""));
-    }
-
-    private static boolean isGeneric(String name) {
-        return GENERIC.matcher(FieldNames.plain(name)).matches();
-    }
-
-    /** Returns whether the field names alone show that records are paragraphs. */
-    static boolean numbersParagraphs(Map<Field, String> names) {
-        String paragraph = names.get(Field.PARAGRAPH);
-        return paragraph != null && names.containsKey(Field.ARTICLE) && !isGeneric(paragraph);
+                && FieldNames.isGeneric(names.getOrDefault(Field.PARAGRAPH, ""));
     }
 
     /** Returns whether only the data can tell if rows are paragraphs. */

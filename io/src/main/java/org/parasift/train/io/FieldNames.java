@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  * @param textNeeded whether a text column is required
  */
 public record FieldNames(Map<Field, String> names, boolean textNeeded) {
+    private static final Pattern GENERIC = Pattern.compile("position|pos|order|seq|sequence|index|idx|line.*");
+
     private static final int NONE = -1;
 
     /** A longer string is a value, not a column name. */
@@ -255,5 +257,15 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                 "no column " + quote(name(field)),
                 "it among the columns " + (shown.length() > 300 ? shown.substring(0, 300) + "…" : shown) + "; see "
                         + field.option());
+    }
+
+    /** Returns whether the field names alone show that records are paragraphs. */
+    static boolean numbersParagraphs(Map<Field, String> names) {
+        String paragraph = names.get(Field.PARAGRAPH);
+        return paragraph != null && names.containsKey(Field.ARTICLE) && !isGeneric(paragraph);
+    }
+
+    static boolean isGeneric(String name) {
+        return GENERIC.matcher(FieldNames.plain(name)).matches();
     }
 }

@@ -70,7 +70,7 @@ final class UnusedFields {
                             "the label is not used, because Prodigy's answer is " + quote(answer),
                             options.name() + ":" + line);
                 }
-            } else if (!ArticleFields.numbersParagraphs(names) && isSnippet(values.get(Field.TEXT), name, value)) {
+            } else if (!FieldNames.numbersParagraphs(names) && isSnippet(values.get(Field.TEXT), name, value)) {
                 notices.add(
                         "the text may be a snippet, because " + quote(name) + " is much longer (" + Field.TEXT.option()
                                 + " " + quote(name) + " reads that instead)",

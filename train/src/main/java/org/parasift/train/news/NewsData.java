@@ -1,5 +1,6 @@
 package org.parasift.train.news;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
 
 /**
  * The training data of a news model.
@@ -36,6 +39,9 @@ public record NewsData(
         Map<String, Integer> cluster,
         Set<String> chosen,
         SortedMap<String, String> hashes) {
+    /** Second-level domains below which registrations are made in some countries, as in {@code co.uk}. */
+    private static final Set<String> SECOND_LEVEL = Set.of("ac", "co", "com", "edu", "gov", "net", "org");
+
     /** The label of boilerplate. */
     public static final String SPAM = "spam";
 
@@ -158,5 +164,25 @@ public record NewsData(
                                         clusterOf(article.article().id())))
                         .toList(),
                 headlines);
+    }
+
+    static void check(Path file, LabelTable.Row row, Article article) {
+        int size = article.paragraphs().size();
+        if (row.paragraph() >= size) {
+            throw new InputException(file.toString(), row.line(), "paragraph " + row.paragraph(), "0 to " + (size - 1));
+        }
+        if (!NewsData.LABELS.contains(row.label())) {
+            throw new InputException(
+                    file.toString(), row.line(), "label " + row.label(), String.join(" or ", NewsData.LABELS));
+        }
+    }
+
+    /** The registered domain of a host: {@code example.co.uk} of {@code news.example.co.uk}. */
+    static String domain(String host) {
+        String[] parts = host.split("\\.", -1);
+        int last = parts.length - 1;
+        boolean country = last >= 2 && parts[last].length() == 2 && SECOND_LEVEL.contains(parts[last - 1]);
+        int from = Math.max(0, country ? last - 2 : last - 1);
+        return String.join(".", List.of(parts).subList(from, parts.length));
     }
 }

@@ -43,9 +43,6 @@ import org.parasift.train.io.Decompression;
 public final class NewsDataReader {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Second-level domains below which registrations are made in some countries, as in {@code co.uk}. */
-    private static final Set<String> SECOND_LEVEL = Set.of("ac", "co", "com", "edu", "gov", "net", "org");
-
     private static final List<ArticleSubject> SUBJECTS =
             List.of(ArticleSubject.GEOPOLITICS, ArticleSubject.MIXED, ArticleSubject.OTHER);
 
@@ -109,8 +106,9 @@ public final class NewsDataReader {
                 jsonLines(folder.resolve(name), (page, line) -> records.add(page));
                 pagesRead.addAll(records.parallelStream()
                         .filter(page -> page.path("language").asText().equals("en"))
-                        .flatMap(page ->
-                                WebPages.rows(page, domain(page.path("site").asText())).stream())
+                        .flatMap(page -> WebPages.rows(
+                                page, NewsData.domain(page.path("site").asText()))
+                                .stream())
                         .toList());
             }
         }
@@ -148,17 +146,6 @@ public final class NewsDataReader {
     /** An article that label files may name, and its site. */
     private record Source(Article article, String site) {}
 
-    static void check(Path file, LabelTable.Row row, Article article) {
-        int size = article.paragraphs().size();
-        if (row.paragraph() >= size) {
-            throw new InputException(file.toString(), row.line(), "paragraph " + row.paragraph(), "0 to " + (size - 1));
-        }
-        if (!NewsData.LABELS.contains(row.label())) {
-            throw new InputException(
-                    file.toString(), row.line(), "label " + row.label(), String.join(" or ", NewsData.LABELS));
-        }
-    }
-
     private List<Example> csv(Path file, CsvColumns columns) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, columns);
         hashes.putAll(corpus.hashes());
@@ -182,16 +169,7 @@ public final class NewsDataReader {
 
     /** Replaces a source such as {@code cleaneval www.example.org} with its domain. */
     private static Example withDomain(Example row) {
-        return row.at(domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
-    }
-
-    /** The registered domain of a host: {@code example.co.uk} of {@code news.example.co.uk}. */
-    static String domain(String host) {
-        String[] parts = host.split("\\.", -1);
-        int last = parts.length - 1;
-        boolean country = last >= 2 && parts[last].length() == 2 && SECOND_LEVEL.contains(parts[last - 1]);
-        int from = Math.max(0, country ? last - 2 : last - 1);
-        return String.join(".", List.of(parts).subList(from, parts.length));
+        return row.at(NewsData.domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
     }
 
     private List<RawArticle> raw(Path file) throws IOException {
@@ -272,7 +250,7 @@ public final class NewsDataReader {
                 throw new InputException(file.toString(), 0, "article " + id, "an article of one label file only");
             }
             Article article = source.article();
-            rows.values().forEach(row -> check(file, row, article));
+            rows.values().forEach(row -> NewsData.check(file, row, article));
             for (int p = 0; p < article.paragraphs().size(); p++) {
                 LabelTable.Row row = rows.get(p);
                 examples.add(

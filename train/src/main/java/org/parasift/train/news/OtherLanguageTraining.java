@@ -119,7 +119,7 @@ public final class OtherLanguageTraining {
             for (JsonNode page :
                     Files.exists(file) ? LabelledPage.readLines(file, List.of(), json -> json) : List.<JsonNode>of()) {
                 String language = page.path("language").asText();
-                String site = NewsDataReader.domain(page.path("site").asText());
+                String site = NewsData.domain(page.path("site").asText());
                 if (!language.equals(ENGLISH) && !testSites.contains(site)) {
                     for (List<Example> rows : articles(WebPages.rows(page, site))) {
                         texts.add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));

@@ -86,8 +86,8 @@ public record RecentArticles(
                 throw new InputException(file.toString(), row.line(), "article " + row.article(), "an id in " + FILE);
             }
             Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, source.text));
-            NewsDataReader.check(file, row, article);
-            String site = NewsDataReader.domain(source.site);
+            NewsData.check(file, row, article);
+            String site = NewsData.domain(source.site);
             rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
         }
         return List.copyOf(rows);

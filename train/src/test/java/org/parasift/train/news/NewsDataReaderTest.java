@@ -178,7 +178,7 @@ class NewsDataReaderTest {
         "localhost, localhost"
     })
     void theSiteIsWhatIsRegistered(String host, String site) {
-        assertThat(NewsDataReader.domain(host)).isEqualTo(site);
+        assertThat(NewsData.domain(host)).isEqualTo(site);
     }
 
     @Test

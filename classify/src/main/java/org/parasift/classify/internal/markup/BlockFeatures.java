@@ -36,8 +36,11 @@ public final class BlockFeatures {
     /** The block that is most likely the headline, or -1. */
     final int headline;
 
-    /** Whether the columns include {@link BlockRoles}. */
+    /** Whether the model also has {@code BlockRoles}. */
     final boolean withRoles;
+
+    /** The overlap of each block with the story. */
+    final float[] cohesion;
 
     private final int n;
     private final Sums size;
@@ -91,7 +94,7 @@ public final class BlockFeatures {
         this(page, false);
     }
 
-    /** Computes the columns; {@code withRoles} adds those of format version 4. */
+    /** Computes the columns; {@code withRoles} says that {@code BlockRoles} will add its own. */
     public BlockFeatures(PageTree page, boolean withRoles) {
         this.withRoles = withRoles;
         blocks = page.blocks();
@@ -112,12 +115,9 @@ public final class BlockFeatures {
             nextHeading[i] = i == n - 1 || heading[i + 1] == i + 1 ? i + 1 : nextHeading[i + 1];
         }
         headline = findHeadline(page.titles());
-        float[] cohesion = addText(page);
+        cohesion = addText(page);
         addMarkup();
         addPosition();
-        if (withRoles) {
-            new BlockRoles(this).addFirst(first, cohesion);
-        }
     }
 
     /** Returns the first-stage columns. */
@@ -364,9 +364,6 @@ public final class BlockFeatures {
                 "",
                 i -> layout.depth[opening] - layout.depth[withOpening[layout.element[i]]]);
         addPooled(columns, "story:", mass);
-        if (withRoles) {
-            new BlockRoles(this).addSecond(columns, story);
-        }
         return columns;
     }
 

@@ -15,7 +15,7 @@ import org.parasift.classify.internal.text.PlaceColumns;
  * The columns that format version 4 adds to {@link BlockFeatures}. They identify notes, quoted posts, round-ups and
  * meaningful repeats, and describe lines in enough detail for text that has no markup.
  */
-final class BlockRoles {
+public final class BlockRoles {
     /** Phrases of boilerplate in about 40 languages. Stored models depend on the exact list. */
     private static final Keywords CUES = new Keywords(resource("cues.txt"));
 
@@ -27,14 +27,18 @@ final class BlockRoles {
     private final List<PageTree.Block> blocks;
     private final int n;
 
-    BlockRoles(BlockFeatures page) {
+    public BlockRoles(BlockFeatures page) {
         this.page = page;
         this.blocks = page.blocks;
         this.n = blocks.size();
     }
 
-    /** Adds the first-stage columns; {@code cohesion} is each block's overlap with the story. */
-    void addFirst(Columns columns, float[] cohesion) {
+    /** Adds the first-stage columns to the page, if its model has them. */
+    public void addFirst() {
+        if (!page.withRoles) {
+            return;
+        }
+        Columns columns = page.first();
         columns.add("role:note", "", i -> citing(i) >= 0 ? 1 : 0);
         columns.add("role:before-note", "", i -> i + 1 < n && citing(i + 1) >= 0 ? 1 : 0);
         columns.add("role:post", "", i -> blocks.get(i).post() ? 1 : 0);
@@ -54,7 +58,7 @@ final class BlockRoles {
         columns.add("block:ending", "", i -> endings[i]);
         shifted(columns, "block:ending", 1, i -> endings[i]);
         shifted(columns, "block:length-2", 2, page::size);
-        shifted(columns, "match:story", 1, i -> cohesion[i]);
+        shifted(columns, "match:story", 1, i -> page.cohesion[i]);
         shifted(columns, "block:digits", 1, i -> page.text.signs[0][i]);
         Sums brief = new Sums(n, i -> page.size(i) < SHORT ? 1 : 0);
         columns.add("near:short-before", "", i -> brief.of(i - 5, i));
@@ -75,8 +79,12 @@ final class BlockRoles {
         }
     }
 
-    /** Adds the second-stage columns, given the first-stage probability that each block is story. */
-    void addSecond(Columns columns, double[] story) {
+    /** Returns all second-stage columns, given the first-stage probability that each block is story. */
+    public Columns second(double[] story) {
+        Columns columns = page.second(story);
+        if (!page.withRoles) {
+            return columns;
+        }
         columns.add("story:citing", "", i -> citing(i) < 0 ? -1 : story[citing(i)]);
         double[] before = new double[n];
         double[] after = new double[n];
@@ -86,6 +94,7 @@ final class BlockRoles {
         }
         columns.add("story:last-prose", "", i -> before[i]);
         columns.add("story:next-prose", "", i -> after[i]);
+        return columns;
     }
 
     /** Returns whether a block repeats an earlier one under another question or heading. */

@@ -17,7 +17,7 @@ import org.jsoup.nodes.Element;
  */
 final class Marks {
     /** The XML elements that hold a note or refer to one. */
-    static final Set<String> NOTES = TextLines.names("xref fn note footnote");
+    static final Set<String> NOTES = Set.of("xref", "fn", "note", "footnote");
 
     private static final int MAX_LENGTH = 16;
     private static final Pattern LABEL = Pattern.compile("\\d{1,3}[a-z]?([,–-] ?\\d{1,3})*|[a-z]|[ivx]+");
