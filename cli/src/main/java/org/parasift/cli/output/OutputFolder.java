@@ -17,7 +17,7 @@ import org.parasift.train.io.IoMessages;
 public final class OutputFolder implements AutoCloseable {
     private static final String LOCK = ".parasift.lock";
     private static final int LONGEST = 150;
-    private static final int MOST_BYTES = 200;
+    private static final int MAX_BYTES = 200;
 
     private final Path folder;
     private final String suffix;
@@ -75,9 +75,9 @@ public final class OutputFolder implements AutoCloseable {
 
     /** Limits a name's length in bytes. A truncated name ends with a hash, so that ids stay distinct. */
     private static String fitting(String name, String id) {
-        return id.length() <= LONGEST && name.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES
+        return id.length() <= LONGEST && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
                 ? name
-                : name.substring(0, Math.min(name.length(), MOST_BYTES / 4)) + "-" + Integer.toHexString(id.hashCode());
+                : name.substring(0, Math.min(name.length(), MAX_BYTES / 4)) + "-" + Integer.toHexString(id.hashCode());
     }
 
     /** Reserves a name for a record. Returns false if another record of this run has it. */

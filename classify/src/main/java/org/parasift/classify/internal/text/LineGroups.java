@@ -30,7 +30,7 @@ final class LineGroups {
     private static final int WIDEST_COLUMN = 130;
 
     /** Fewer breaks in mid-sentence do not show the width of a column. */
-    private static final int LEAST_BREAKS = 4;
+    private static final int MIN_BREAKS = 4;
 
     /** For each line, the first line of its paragraph. */
     final int[] first;
@@ -175,7 +175,7 @@ final class LineGroups {
                 broken.add(k);
             }
         }
-        if (broken.size() < Math.max(LEAST_BREAKS, text.length / 5)) {
+        if (broken.size() < Math.max(MIN_BREAKS, text.length / 5)) {
             return 0;
         }
         int width =
