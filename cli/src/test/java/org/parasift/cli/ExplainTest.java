@@ -26,7 +26,8 @@ class ExplainTest {
 
     @Test
     void theTopicIsExplainedByWords() {
-        String football = Run.in(root, Samples.csv(), "explain", "-", "--id", "b", "-p", 0).out();
+        String football = Run.in(root, Samples.csv(), "explain", "-", "--id", "b", "-p", 0)
+                .out();
         assertThat(football.substring(0, football.indexOf("\n\n")))
                 .containsPattern(" -\\d\\.\\d+  word “(league|coach|match|team|game)”")
                 .containsPattern(" -\\d+\\.\\d+  score for geopolitics$");
