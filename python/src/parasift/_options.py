@@ -18,6 +18,7 @@ class Options(TypedDict, total=False):
     drop: str | Iterable[str] | None
     keep_articles_with: str | Iterable[str] | None
     keep_at_least: float | None
+    keep_other_languages: bool
     body_only: bool
     text_only: bool
     threads: int | None
@@ -25,7 +26,7 @@ class Options(TypedDict, total=False):
 
 
 _FILES = ("model", "markup_model")
-_SWITCHES = ("any_topic", "body_only", "text_only")
+_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only")
 
 
 def arguments(options: Options) -> tuple[str, ...]:

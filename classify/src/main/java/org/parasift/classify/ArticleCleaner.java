@@ -102,7 +102,7 @@ public final class ArticleCleaner {
         return with(ParagraphClassifier::bodyOnly);
     }
 
-    /** {@return a cleaner that keeps plain text in other languages whole, for review} */
+    /** {@return a cleaner that keeps plain text in other languages whole, and does not check the topic in them} */
     public ArticleCleaner keepOtherLanguages() {
         return with(own -> own.with(own.model().keepOtherLanguages()));
     }

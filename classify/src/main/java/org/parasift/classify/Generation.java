@@ -67,10 +67,12 @@ enum Generation {
         return switch (this) {
             case GENERAL -> List.of();
             case NEWS_1, NEWS_2 ->
-                List.of(new LanguageRescorer(language), new LongParagraphRescorer(scoring, Preprocessor.NONE));
+                List.of(
+                        new LanguageRescorer(language, this != NEWS_4),
+                        new LongParagraphRescorer(scoring, Preprocessor.NONE));
             case NEWS_3, NEWS_4 ->
                 List.of(
-                        new LanguageRescorer(language),
+                        new LanguageRescorer(language, this != NEWS_4),
                         Rescorer.ERROR_PAGE,
                         new StorySentenceRescorer(scoring),
                         new LongParagraphRescorer(scoring, preprocessor()));

@@ -441,9 +441,12 @@ public final class Model {
         return new Model(parts.with(lines, parts.omitted()), metadata);
     }
 
-    /** {@return a model that keeps plain text in other languages whole, for review} */
+    /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
     public Model keepOtherLanguages() {
-        return parts.otherLanguages() == null ? this : new Model(parts.with(null, parts.omitted()), metadata);
+        TopicFilter topic = parts.topic();
+        ModelParts english =
+                topic == null ? parts : parts.with(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
+        return rescored(english.with(null, parts.omitted()));
     }
 
     /**

@@ -41,6 +41,11 @@ final class ParagraphPredictor {
         topicScore = score;
     }
 
+    /** Returns whether the topic filter drops the open article. */
+    boolean isOffTopic() {
+        return topicScore > 0;
+    }
+
     /** Takes over the site and topic of another predictor, in order to score parts of its article. */
     void inherit(ParagraphPredictor whole) {
         paragraph.site = whole.paragraph.site;

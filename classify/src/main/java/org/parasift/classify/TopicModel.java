@@ -160,6 +160,11 @@ public final class TopicModel {
         return Optional.ofNullable(subwords);
     }
 
+    /** Returns a copy that checks only the language of its word model. */
+    TopicModel inOneLanguage() {
+        return subwords == null ? this : withSubwords(subwords.weights(), subwords.wordLanguage(), Map.of());
+    }
+
     /** Returns whether the model has parts that require format version 4. */
     boolean hasExtension() {
         return subwords != null || !name.equals(DEFAULT_NAME);

@@ -112,9 +112,11 @@ class WebPagesTest {
     @Test
     void cleansOtherLanguagesWithoutTheTopicFilter() {
         assertThat(kept(CLEANER, page("Das Freibad wird saniert", body(paragraphs(GERMAN)))))
+                .isEmpty();
+        assertThat(kept(CLEANER.keepOtherLanguages(), page("Das Freibad wird saniert", body(paragraphs(GERMAN)))))
                 .hasSize(4)
                 .containsAll(GERMAN);
-        assertThat(kept(CLEANER, page("市民プール、来夏に再開へ", body(paragraphs(JAPANESE)))))
+        assertThat(kept(CLEANER.keepOtherLanguages(), page("市民プール、来夏に再開へ", body(paragraphs(JAPANESE)))))
                 .hasSize(4)
                 .containsAll(JAPANESE);
     }
@@ -209,8 +211,8 @@ class WebPagesTest {
     void textModelDecidesWhereMarkupSaysNothing() {
         assertThat(kept(CLEANER, paragraphs(ENGLISH) + "<p>Sign up for our newsletter</p>"))
                 .isEqualTo(ENGLISH);
-        assertThat(kept(CLEANER, paragraphs(GERMAN))).isEqualTo(GERMAN);
-        assertThat(kept(CLEANER, paragraphs(GERMAN.subList(0, 1)))).hasSize(1);
+        assertThat(kept(CLEANER.anyTopic(), paragraphs(GERMAN))).isEqualTo(GERMAN);
+        assertThat(kept(CLEANER.anyTopic(), paragraphs(GERMAN.subList(0, 1)))).hasSize(1);
         assertThat(CLEANER.clean(ArticleIO.fromHtml("")).text()).isEmpty();
     }
 
@@ -226,12 +228,12 @@ class WebPagesTest {
     @Test
     void otherModelsAndTextOnlyIgnoreMarkup() {
         WebPage page = ArticleIO.fromHtml(page("Das Freibad wird saniert", body(paragraphs(GERMAN))));
-        String byText = CLEANER.clean(page.article()).text();
-        assertThat(byText).isNotEqualTo(CLEANER.clean(page).text());
-        assertThat(CLEANER.textOnly().clean(page).text()).isEqualTo(byText);
+        String byText = CLEANER.anyTopic().clean(page.article()).text();
+        assertThat(byText).isNotEqualTo(CLEANER.anyTopic().clean(page).text());
+        assertThat(CLEANER.anyTopic().textOnly().clean(page).text()).isEqualTo(byText);
         ParagraphClassifier own =
                 ParagraphClassifier.of(ParagraphClassifier.builtIn().model());
-        assertThat(ArticleCleaner.of(own).clean(page).text()).isEqualTo(byText);
+        assertThat(ArticleCleaner.of(own).anyTopic().clean(page).text()).isEqualTo(byText);
     }
 
     @Test

@@ -155,9 +155,8 @@ public final class FineTuner {
         TopicFit topic = TopicFit.of(base, topics);
         Model model = topic.model();
         SortedMap<String, String> manifest = new TreeMap<>();
-        if (model.manifest().containsKey("subject")) {
-            manifest.put("subject", model.manifest().get("subject"));
-        }
+        manifest.putAll(model.manifest());
+        manifest.keySet().retainAll(List.of("subject", "markup")); // the entries that affect predictions
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
         if (!paragraphs.isEmpty()) {
