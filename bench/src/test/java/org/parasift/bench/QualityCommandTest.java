@@ -84,9 +84,9 @@ class QualityCommandTest {
         assertThat(json).doesNotContain(MARK);
         ObjectMapper mapper = new ObjectMapper();
         JsonNode tables = mapper.readTree(json).get("tables");
-        assertThat(tables.size()).isEqualTo(7);
+        assertThat(tables.size()).isEqualTo(8);
         Map<String, Integer> worstOfSite = new TreeMap<>();
-        tables.get(6)
+        tables.get(7)
                 .get("rows")
                 .forEach(row -> worstOfSite.merge(row.get("Site").asText(), 1, Integer::sum));
         assertThat(worstOfSite.values()).isNotEmpty().allMatch(count -> count <= 3);

@@ -71,6 +71,12 @@ final class DocFiles {
             scraped.append("https://news.example/%s,%s,\"%s\"\n".formatted(i, story.get(0), String.join("\n", story)));
         }
         Files.writeString(here.resolve("scraped.csv"), scraped);
+        StringBuilder examples = new StringBuilder("label,text\n");
+        for (int i = 0; i < 12; i++) {
+            examples.append(
+                    "%s,\"%s\"\n".formatted(i % 2 == 0 ? "sahel" : "other", String.join("\n", story(random, i))));
+        }
+        Files.writeString(here.resolve("examples.csv"), examples);
         Files.writeString(here.resolve("keep-ids.txt"), "scraped:1\n");
         Files.writeString(here.resolve("page.html"), html(story(random, 0), spam(random, 0)));
         Files.writeString(here.resolve("pages.jsonl"), pages(random, "page"));

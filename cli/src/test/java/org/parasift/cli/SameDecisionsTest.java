@@ -80,7 +80,7 @@ class SameDecisionsTest {
         Model builtIn = ParagraphClassifier.builtIn().model();
         // Without the manifest, the seeds do not count as training data.
         ModelFile.write(
-                builtIn.with(new DecisionPolicy("spam", 0.1, random.nextDouble(0.2, 0.7)))
+                builtIn.with(new DecisionPolicy("spam", 0.1, random.nextDouble(0.2, 0.45)))
                         .withManifest(Map.of()),
                 news);
         Path linear = root.resolve("linear.psm");
@@ -106,12 +106,17 @@ class SameDecisionsTest {
             JsonNode tuning = json("tune", data, "-m", model, "--min-kept", 0.6, "--anyway", "-o", tuned);
             assertThat(Dropped.of(tuning)).as("tune").isEqualTo(removedBy(tuned));
         }
-        assertThat(Run.in(root, "", "classify", data, "-m", news, "--to", "csv")
-                        .out()
-                        .lines()
-                        .map(line -> line.split(",", -1)))
-                .as("the data must contain a probable spam line that a rule protects")
-                .anyMatch(row -> row[4].equals("spam") && Double.parseDouble(row[5]) > 0.7 && row[6].equals("REVIEW"));
+        for (Path model : List.of(news, linear)) {
+            double threshold = ModelFile.read(model).policy().drop();
+            assertThat(Run.in(root, "", "classify", data, "-m", model, "--to", "csv")
+                            .out()
+                            .lines()
+                            .map(line -> line.split(",", -1)))
+                    .as("the data must contain a line above the threshold of %s that a rule protects", model)
+                    .anyMatch(row -> row[6].equals("REVIEW")
+                            && (row[4].equals("spam") ? Double.parseDouble(row[5]) : 1 - Double.parseDouble(row[5]))
+                                    > threshold);
+        }
     }
 
     private void writeArticles(SplittableRandom random) throws IOException {

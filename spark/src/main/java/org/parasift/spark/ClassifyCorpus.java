@@ -19,11 +19,11 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -219,7 +219,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         report.reasons.forEach(console::complain);
         console.counts().add(report.records);
         report.failed.forEach(console.counts()::fail);
-        rescue.tellUnmatched(console, report.rescuedIds);
+        RescueOptions.tellUnmatched(rescue, console, report.rescuedIds);
         console.counts()
                 .tell(skipOffTopic ? "; " + Figures.count(report.skipped, "off-topic article") + " left out" : "");
         return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;

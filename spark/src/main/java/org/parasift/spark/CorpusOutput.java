@@ -24,7 +24,6 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.cli.command.ModelOption;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -144,7 +143,7 @@ final class CorpusOutput {
 
     /** Stores the model that classifies the corpus. It is kept for use on the command line. */
     void model(Model model) throws IOException {
-        write(new Path(folder, MODEL), ModelOption.bytes(model));
+        write(new Path(folder, MODEL), SharedModel.bytes(model));
     }
 
     /** Returns the counts of a batch that has been written, or empty if it must be processed. */

@@ -28,10 +28,10 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.features.LineMemory;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.write.Rescue;
 
 /** Classifies a corpus batch by batch, from the driver. */
 final class CorpusRun {

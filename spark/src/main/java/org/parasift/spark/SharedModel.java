@@ -1,6 +1,7 @@
 package org.parasift.spark;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +16,8 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ModelOption;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.Rescue;
 
 /** The models of a job, broadcast as the bytes of their files and parsed once per executor. Thread-safe. */
 final class SharedModel implements Serializable {
@@ -67,7 +67,7 @@ final class SharedModel implements Serializable {
     static Broadcast<SharedModel> of(Model model, MarkupChoice pages, Rescue rescue, SparkSession spark) {
         try {
             return JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(ModelOption.bytes(model), model, pages, rescue));
+                    .broadcast(new SharedModel(bytes(model), model, pages, rescue));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -93,5 +93,12 @@ final class SharedModel implements Serializable {
             classifier = read;
         }
         return read;
+    }
+
+    /** Returns the bytes of a model's file. */
+    static byte[] bytes(Model model) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ModelFile.write(model, bytes);
+        return bytes.toByteArray();
     }
 }

@@ -20,7 +20,7 @@ import org.parasift.train.news.BuiltInTraining;
  * @param folder the cache; without one, models are always trained
  * @param fingerprint the data and settings that cached models must have been trained with
  */
-record KeptModels(Optional<Path> folder, String fingerprint) {
+record ModelCache(Optional<Path> folder, String fingerprint) {
     /** Reads the models with this name, or trains and stores them if any is missing. */
     List<Model> get(String name, int count, Supplier<List<Model>> training) throws IOException {
         List<Path> files = folder.stream()

@@ -75,7 +75,7 @@ public record QualityRun(
         NewsData all = NewsDataReader.read(folder, labels);
         LabelledSets sets = LabelledSets.read(folder, labels, all.labelled());
         NewsFolds sites = NewsFolds.bySite(all, folds, seed);
-        List<Model> models = new KeptModels(kept, BuiltInTraining.fingerprint(sites, recipe.settings(), seed))
+        List<Model> models = new ModelCache(kept, BuiltInTraining.fingerprint(sites, recipe.settings(), seed))
                 .get(
                         "site",
                         folds + 1,

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.RescueOptions.Rescue;
+import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
@@ -18,6 +18,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.TableRow;
 
@@ -79,7 +80,7 @@ final class DocumentRun {
             tasks.finish();
             sink.end(documents);
             console.tell(documents.notices(), documents.replaced());
-            rescue.tellUnmatched(console, rescued);
+            RescueOptions.tellUnmatched(rescue, console, rescued);
         }
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }

@@ -1,7 +1,6 @@
 package org.parasift.cli.command.options;
 
 import java.io.IOException;
-import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,11 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.parasift.classify.ArticleCleaner;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.IoMessages;
@@ -25,6 +23,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Options that exempt single articles from the topic filter. */
 public final class RescueOptions {
+    private static final int MAX_SHOWN = 5;
+
     @Option(
             names = "--keep-ids",
             paramLabel = "FILE",
@@ -77,67 +77,16 @@ public final class RescueOptions {
         }
     }
 
-    /** The exemptions. Immutable, and can be sent to Spark executors. */
-    @SuppressWarnings("serial") // the collections are serializable
-    public static final class Rescue implements Serializable {
-        /** No exemptions. */
-        public static final Rescue NONE = new Rescue(new LinkedHashSet<>(), List.of());
-
-        private static final long serialVersionUID = 1;
-        private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n?|\\n");
-        private static final int MAX_SHOWN = 5;
-
-        private final Set<String> ids;
-        private final String[] phrases;
-
-        private Rescue(Set<String> ids, List<String> phrases) {
-            this.ids = ids;
-            this.phrases = phrases.toArray(String[]::new);
-        }
-
-        /** Returns an id as it appears on one line of a list. */
-        private static String key(String id) {
-            return LINE_BREAK.matcher(id).replaceAll(" ").strip();
-        }
-
-        public ArticleCleaner applyTo(ArticleCleaner cleaner) {
-            return isEmpty()
-                    ? cleaner
-                    : cleaner.keepArticlesIf(article -> lists(article.id())).keepArticlesWith(phrases);
-        }
-
-        public boolean isEmpty() {
-            return ids.isEmpty() && phrases.length == 0;
-        }
-
-        public boolean hasIds() {
-            return !ids.isEmpty();
-        }
-
-        /** Returns whether an id file lists a record's id. */
-        public boolean lists(String id) {
-            return hasIds() && ids.contains(key(id));
-        }
-
-        /** Warns about the listed ids that are not among those found in the input. */
-        public void tellUnmatched(Console console, Collection<String> found) {
-            Set<String> missing = new LinkedHashSet<>(ids);
-            found.forEach(id -> missing.remove(key(id)));
-            if (!missing.isEmpty()) {
-                console.complain("--keep-ids: " + Figures.count(missing.size(), "id") + " matched no record: "
-                        + missing.stream()
-                                .limit(MAX_SHOWN)
-                                .map(InputException::quote)
-                                .collect(Collectors.joining(", "))
-                        + (missing.size() > MAX_SHOWN ? ", …" : ""));
-            }
-        }
-
-        /** Identifies the exemptions in the checkpoint of an interrupted run. */
-        public String text() {
-            return isEmpty()
-                    ? ""
-                    : " rescue " + ids.hashCode() + " " + List.of(phrases).hashCode();
+    /** Warns about the listed ids that are not among those found in the input. */
+    public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
+        Set<String> missing = rescue.unmatched(found);
+        if (!missing.isEmpty()) {
+            console.complain("--keep-ids: " + Figures.count(missing.size(), "id") + " matched no record: "
+                    + missing.stream()
+                            .limit(MAX_SHOWN)
+                            .map(InputException::quote)
+                            .collect(Collectors.joining(", "))
+                    + (missing.size() > MAX_SHOWN ? ", …" : ""));
         }
     }
 }

@@ -1,0 +1,65 @@
+package org.parasift.io.internal.write;
+
+import java.io.Serializable;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.parasift.classify.ArticleCleaner;
+
+/** The exemptions. Immutable, and can be sent to Spark executors. */
+@SuppressWarnings("serial") // the collections are serializable
+public final class Rescue implements Serializable {
+    /** No exemptions. */
+    public static final Rescue NONE = new Rescue(new LinkedHashSet<>(), List.of());
+
+    private static final long serialVersionUID = 1;
+    private static final Pattern LINE_BREAK = Pattern.compile("\\r\\n?|\\n");
+
+    private final Set<String> ids;
+    private final String[] phrases;
+
+    public Rescue(Set<String> ids, List<String> phrases) {
+        this.ids = ids;
+        this.phrases = phrases.toArray(String[]::new);
+    }
+
+    /** Returns an id as it appears on one line of a list. */
+    public static String key(String id) {
+        return LINE_BREAK.matcher(id).replaceAll(" ").strip();
+    }
+
+    public ArticleCleaner applyTo(ArticleCleaner cleaner) {
+        return isEmpty()
+                ? cleaner
+                : cleaner.keepArticlesIf(article -> lists(article.id())).keepArticlesWith(phrases);
+    }
+
+    public boolean isEmpty() {
+        return ids.isEmpty() && phrases.length == 0;
+    }
+
+    public boolean hasIds() {
+        return !ids.isEmpty();
+    }
+
+    /** Returns whether an id file lists a record's id. */
+    public boolean lists(String id) {
+        return hasIds() && ids.contains(key(id));
+    }
+
+    /** Returns the listed ids that are not among those found in the input. */
+    public Set<String> unmatched(Collection<String> found) {
+        Set<String> missing = new LinkedHashSet<>(ids);
+        found.forEach(id -> missing.remove(key(id)));
+        return missing;
+    }
+
+    /** Identifies the exemptions in the checkpoint of an interrupted run. */
+    public String text() {
+        return isEmpty()
+                ? ""
+                : " rescue " + ids.hashCode() + " " + List.of(phrases).hashCode();
+    }
+}
