@@ -228,12 +228,13 @@ class WebPagesTest {
     @Test
     void otherModelsAndTextOnlyIgnoreMarkup() {
         WebPage page = ArticleIO.fromHtml(page("Das Freibad wird saniert", body(paragraphs(GERMAN))));
-        String byText = CLEANER.anyTopic().clean(page.article()).text();
-        assertThat(byText).isNotEqualTo(CLEANER.anyTopic().clean(page).text());
-        assertThat(CLEANER.anyTopic().textOnly().clean(page).text()).isEqualTo(byText);
+        String byText = CLEANER.keepOtherLanguages().clean(page.article()).text();
+        assertThat(byText).isNotEqualTo(CLEANER.keepOtherLanguages().clean(page).text());
+        assertThat(CLEANER.keepOtherLanguages().textOnly().clean(page).text()).isEqualTo(byText);
         ParagraphClassifier own =
                 ParagraphClassifier.of(ParagraphClassifier.builtIn().model());
-        assertThat(ArticleCleaner.of(own).anyTopic().clean(page).text()).isEqualTo(byText);
+        assertThat(ArticleCleaner.of(own).keepOtherLanguages().clean(page).text())
+                .isEqualTo(byText);
     }
 
     @Test
