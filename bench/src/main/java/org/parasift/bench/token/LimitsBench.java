@@ -31,6 +31,7 @@ public class LimitsBench {
         });
     }
 
+    /** Copies, then adds up all chars. */
     @Benchmark
     @Label("copy and sum the chars")
     public long copyAndSum(Counters counters) throws IOException {
@@ -58,6 +59,7 @@ public class LimitsBench {
         });
     }
 
+    /** Reads every char with {@code charAt}, without a copy. */
     @Benchmark
     @Label("sum charAt without copying")
     public long charAt(Counters counters) throws IOException {

@@ -24,9 +24,9 @@ public class ScriptsBench {
     public BenchText script = BenchText.ENGLISH;
 
     private TextSet text = new TextSet(List.of());
-    private final TextSet.Reader parasift = TokenizerAdapter.parasift(Tokens.withoutHashes());
-    private final TextSet.Reader lucene = TokenizerAdapter.lucene();
-    private final TextSet.Reader icu4j = TokenizerAdapter.icu();
+    private final TokenizerAdapter.Parasift parasift = new TokenizerAdapter.Parasift(Tokens.withoutHashes());
+    private final TokenizerAdapter.Lucene lucene = new TokenizerAdapter.Lucene();
+    private final TokenizerAdapter.Icu icu4j = new TokenizerAdapter.Icu();
 
     @Setup
     public void setUp() {

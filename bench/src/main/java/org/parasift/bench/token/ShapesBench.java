@@ -29,8 +29,8 @@ public class ShapesBench {
 
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
     private final Article[] articles = articles(text);
-    private final TextSet.Reader columns = TokenizerAdapter.parasift(new Tokens());
-    private final TextSet.Reader lucene = TokenizerAdapter.lucene();
+    private final TokenizerAdapter.Parasift columns = new TokenizerAdapter.Parasift(new Tokens());
+    private final TokenizerAdapter.Lucene lucene = new TokenizerAdapter.Lucene();
     private final Tokenizer tokenizer = Tokenizer.standard();
     private final TokenCursor cursor = tokenizer.cursor();
     private final Tokens tokens = new Tokens();
@@ -63,12 +63,14 @@ public class ShapesBench {
         });
     }
 
+    /** Tokenizes each paragraph's {@code String} into reused columns. */
     @Benchmark
     @Label(value = "columns, String input", ours = true)
     public long columns(Counters counters) throws IOException {
         return text.read(counters, columns);
     }
 
+    /** Reads each paragraph's {@code String} with a cursor. */
     @Benchmark
     @Label(value = "cursor, String input", ours = true)
     public long cursor(Counters counters) throws IOException {
@@ -83,6 +85,7 @@ public class ShapesBench {
         });
     }
 
+    /** Tokenizes each paragraph's {@code StringBuilder} into reused columns. */
     @Benchmark
     @Label(value = "columns, StringBuilder input", ours = true)
     public long charSequence(Counters counters) {
@@ -93,6 +96,7 @@ public class ShapesBench {
         });
     }
 
+    /** Tokenizes each paragraph's char array into reused columns. */
     @Benchmark
     @Label(value = "columns, char[] input", ours = true)
     public long chars(Counters counters) {
@@ -132,6 +136,7 @@ public class ShapesBench {
         });
     }
 
+    /** Tokenizes each paragraph's {@code String} with Lucene, as a baseline. */
     @Benchmark
     @Label("Lucene StandardTokenizer, String input")
     public long lucene(Counters counters) throws IOException {

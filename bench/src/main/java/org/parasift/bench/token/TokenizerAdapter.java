@@ -2,6 +2,7 @@ package org.parasift.bench.token;
 
 import com.ibm.icu.text.BreakIterator;
 import com.ibm.icu.util.ULocale;
+import java.io.IOException;
 import java.io.StringReader;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -10,6 +11,7 @@ import opennlp.tools.tokenize.SimpleTokenizer;
 import opennlp.tools.util.Span;
 import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
+import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.TextSet;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -18,9 +20,7 @@ import org.parasift.token.Tokens;
  * Calls a tokenizer once per paragraph and adds every token's offsets to a checksum ({@link #add}), which prevents
  * dead-code elimination. An adapter reuses its tokenizer and buffers, so it is not thread-safe.
  */
-final class TokenizerAdapter {
-    private TokenizerAdapter() {}
-
+sealed interface TokenizerAdapter extends TextSet.Reader {
     /** Adds a token to the checksum. Offsets are relative to its paragraph. */
     static long add(long sum, int start, int end) {
         return sum + 31L * start + end;
@@ -30,9 +30,16 @@ final class TokenizerAdapter {
      * Parasift's tokenizer: strict UAX #29, words only, with offsets in reused columns. The same pass computes each
      * token's kind, and its hash if the columns store one; this adapter reads neither.
      */
-    static TextSet.Reader parasift(Tokens tokens) {
-        Tokenizer tokenizer = Tokenizer.standard();
-        return (paragraph, found) -> {
+    final class Parasift implements TokenizerAdapter {
+        private final Tokenizer tokenizer = Tokenizer.standard();
+        private final Tokens tokens;
+
+        Parasift(Tokens tokens) {
+            this.tokens = tokens;
+        }
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             tokens.clear();
             tokenizer.tokenize(paragraph, 0, paragraph.length(), tokens);
@@ -42,17 +49,19 @@ final class TokenizerAdapter {
             }
             found.items += size;
             return sum;
-        };
+        }
     }
 
     /**
      * Lucene's StandardTokenizer, reused, with the {@code StringReader} per paragraph that its API requires. It follows
      * UAX #29, returns only words, splits those over 255 chars, and copies each into its term attribute.
      */
-    static TextSet.Reader lucene() {
-        StandardTokenizer tokenizer = new StandardTokenizer();
-        OffsetAttribute offset = tokenizer.addAttribute(OffsetAttribute.class);
-        return (paragraph, found) -> {
+    final class Lucene implements TokenizerAdapter {
+        private final StandardTokenizer tokenizer = new StandardTokenizer();
+        private final OffsetAttribute offset = tokenizer.addAttribute(OffsetAttribute.class);
+
+        @Override
+        public long read(String paragraph, Counters found) throws IOException {
             long sum = 0;
             int items = 0;
             tokenizer.setReader(new StringReader(paragraph));
@@ -65,7 +74,7 @@ final class TokenizerAdapter {
             tokenizer.close();
             found.items += items;
             return sum;
-        };
+        }
     }
 
     /**
@@ -73,9 +82,11 @@ final class TokenizerAdapter {
      * for colons, with dictionaries for Chinese, Japanese and Thai. The adapter visits every boundary and skips
      * non-words (rule status below {@code WORD_NONE_LIMIT}), as Lucene and Parasift do.
      */
-    static TextSet.Reader icu() {
-        BreakIterator words = BreakIterator.getWordInstance(ULocale.ROOT);
-        return (paragraph, found) -> {
+    final class Icu implements TokenizerAdapter {
+        private final BreakIterator words = BreakIterator.getWordInstance(ULocale.ROOT);
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             int items = 0;
             words.setText(paragraph);
@@ -88,16 +99,18 @@ final class TokenizerAdapter {
             }
             found.items += items;
             return sum;
-        };
+        }
     }
 
     /**
      * The JDK's word BreakIterator for the root locale, reused with {@code setText(String)}. Its rules predate UAX #29.
      * The adapter visits every boundary and skips segments that do not start with a letter or digit.
      */
-    static TextSet.Reader javaText() {
-        java.text.BreakIterator words = java.text.BreakIterator.getWordInstance(Locale.ROOT);
-        return (paragraph, found) -> {
+    final class JavaText implements TokenizerAdapter {
+        private final java.text.BreakIterator words = java.text.BreakIterator.getWordInstance(Locale.ROOT);
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             int items = 0;
             words.setText(paragraph);
@@ -110,16 +123,18 @@ final class TokenizerAdapter {
             }
             found.items += items;
             return sum;
-        };
+        }
     }
 
     /**
      * OpenNLP's SimpleTokenizer. {@code tokenizePos} returns an array of spans per paragraph: runs of one character
      * class (letters, digits, other), including punctuation.
      */
-    static TextSet.Reader openNlp() {
-        SimpleTokenizer tokenizer = SimpleTokenizer.INSTANCE;
-        return (paragraph, found) -> {
+    final class OpenNlp implements TokenizerAdapter {
+        private final SimpleTokenizer tokenizer = SimpleTokenizer.INSTANCE;
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             Span[] spans = tokenizer.tokenizePos(paragraph);
             for (Span span : spans) {
@@ -127,15 +142,22 @@ final class TokenizerAdapter {
             }
             found.items += spans.length;
             return sum;
-        };
+        }
     }
 
     /**
      * A Tribuo tokenizer, reused with {@code reset}. The adapter reads the offsets of all tokens, including any
      * punctuation, and never requests their strings.
      */
-    static TextSet.Reader tribuo(org.tribuo.util.tokens.Tokenizer tokenizer) {
-        return (paragraph, found) -> {
+    final class Tribuo implements TokenizerAdapter {
+        private final org.tribuo.util.tokens.Tokenizer tokenizer;
+
+        Tribuo(org.tribuo.util.tokens.Tokenizer tokenizer) {
+            this.tokenizer = tokenizer;
+        }
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             int items = 0;
             tokenizer.reset(paragraph);
@@ -145,13 +167,15 @@ final class TokenizerAdapter {
             }
             found.items += items;
             return sum;
-        };
+        }
     }
 
     /** The regular expression {@code \w+} with a reused matcher. It matches ASCII letters, digits and underscores. */
-    static TextSet.Reader regex() {
-        Matcher words = Pattern.compile("\\w+").matcher("");
-        return (paragraph, found) -> {
+    final class Regex implements TokenizerAdapter {
+        private final Matcher words = Pattern.compile("\\w+").matcher("");
+
+        @Override
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             int items = 0;
             words.reset(paragraph);
@@ -161,16 +185,17 @@ final class TokenizerAdapter {
             }
             found.items += items;
             return sum;
-        };
+        }
     }
 
     /**
      * {@code String.split(" ")}, which takes the JDK's single-character fast path and leaves punctuation attached. It
      * has no offsets, so the adapter sums lengths.
      */
-    @SuppressWarnings("StringSplitter") // this method is what is measured
-    static TextSet.Reader split() {
-        return (paragraph, found) -> {
+    final class Split implements TokenizerAdapter {
+        @Override
+        @SuppressWarnings("StringSplitter") // this very method is what is measured
+        public long read(String paragraph, Counters found) {
             long sum = 0;
             String[] pieces = paragraph.split(" ");
             for (String piece : pieces) {
@@ -178,6 +203,6 @@ final class TokenizerAdapter {
             }
             found.items += pieces.length;
             return sum;
-        };
+        }
     }
 }

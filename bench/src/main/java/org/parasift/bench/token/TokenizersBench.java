@@ -24,18 +24,19 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 public class TokenizersBench {
     private final TextSet text = TextSet.of(BenchText.ENGLISH);
 
-    private final TextSet.Reader parasift = TokenizerAdapter.parasift(Tokens.withoutHashes());
-    private final TextSet.Reader lucene = TokenizerAdapter.lucene();
-    private final TextSet.Reader icu4j = TokenizerAdapter.icu();
-    private final TextSet.Reader javaText = TokenizerAdapter.javaText();
-    private final TextSet.Reader openNlp = TokenizerAdapter.openNlp();
-    private final TextSet.Reader tribuoBreakIterator =
-            TokenizerAdapter.tribuo(new BreakIteratorTokenizer(Locale.ENGLISH));
-    private final TextSet.Reader tribuoUniversal = TokenizerAdapter.tribuo(new UniversalTokenizer());
-    private final TextSet.Reader tribuoSplitPattern = TokenizerAdapter.tribuo(new SplitPatternTokenizer());
-    private final TextSet.Reader tribuoSplitCharacters = TokenizerAdapter.tribuo(new SplitCharactersTokenizer());
-    private final TextSet.Reader regexWords = TokenizerAdapter.regex();
-    private final TextSet.Reader stringSplit = TokenizerAdapter.split();
+    private final TokenizerAdapter.Parasift parasift = new TokenizerAdapter.Parasift(Tokens.withoutHashes());
+    private final TokenizerAdapter.Lucene lucene = new TokenizerAdapter.Lucene();
+    private final TokenizerAdapter.Icu icu4j = new TokenizerAdapter.Icu();
+    private final TokenizerAdapter.JavaText javaText = new TokenizerAdapter.JavaText();
+    private final TokenizerAdapter.OpenNlp openNlp = new TokenizerAdapter.OpenNlp();
+    private final TokenizerAdapter.Tribuo tribuoBreakIterator =
+            new TokenizerAdapter.Tribuo(new BreakIteratorTokenizer(Locale.ENGLISH));
+    private final TokenizerAdapter.Tribuo tribuoUniversal = new TokenizerAdapter.Tribuo(new UniversalTokenizer());
+    private final TokenizerAdapter.Tribuo tribuoSplitPattern = new TokenizerAdapter.Tribuo(new SplitPatternTokenizer());
+    private final TokenizerAdapter.Tribuo tribuoSplitCharacters =
+            new TokenizerAdapter.Tribuo(new SplitCharactersTokenizer());
+    private final TokenizerAdapter.Regex regexWords = new TokenizerAdapter.Regex();
+    private final TokenizerAdapter.Split stringSplit = new TokenizerAdapter.Split();
 
     @Benchmark
     @Label(value = "Parasift", ours = true)
