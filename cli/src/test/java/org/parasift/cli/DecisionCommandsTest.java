@@ -108,12 +108,12 @@ class DecisionCommandsTest {
                 .contains("policy.goal = at least 90 % of the rows", "policy.supported = yes", "31 articles");
     }
 
-    /** Three articles prove little, but the built-in model stores a recall above 98% on held-out sites. */
+    /** Three articles prove little, but the built-in model stores a recall above 99% on held-out sites. */
     @Test
     void aModelWhoseOwnScoresMeetTheTargetKeepsItsThresholdsWithoutAGuarantee() throws IOException {
         Path tuned = root.resolve("own.psm");
         Run run =
-                Run.in(root, "", "tune", fresh(3), "-m", "built-in", "--any-subject", "--min-kept", "0.6", "-o", tuned);
+                Run.in(root, "", "tune", fresh(3), "-m", "built-in", "--any-subject", "--min-kept", "0.7", "-o", tuned);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).contains("thresholds unchanged, no guarantee").doesNotContain("95% confidence");
         assertThat(ModelFile.read(tuned).manifest()).containsEntry("policy.supported", "no");

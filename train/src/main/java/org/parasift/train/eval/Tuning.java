@@ -172,7 +172,7 @@ public record Tuning(
             Model model, List<Prediction> predictions, SamplingUnits units, MinKept goal, Optional<Double> review) {
         boolean scored = model.manifest().getOrDefault("scores.heldOut", "").startsWith("site")
                 && !model.manifest().containsKey("policy.goal");
-        double kept = scored ? Double.parseDouble(model.manifest().getOrDefault("scores.kept", "0")) : 0;
+        double kept = scored ? storedRecall(model) : 0;
         double cautious = 1 - (1 - kept) / (1 - CONFIDENCE);
         DecisionPolicy own = model.policy();
         DecisionPolicy policy =
@@ -279,6 +279,16 @@ public record Tuning(
         if (!(share > 0 && share < 1)) {
             throw new IllegalArgumentException("share " + share + " (expected between 0 and 1)");
         }
+    }
+
+    /** Returns the worst held-out set's recall at the drop threshold, or the overall recall at 0.5 if that is higher. */
+    private static double storedRecall(Model model) {
+        double worstSet = model.manifest().subMap("scores.set.", "scores.set/").values().stream()
+                .filter(scores -> scores.matches(".*recall \\d\\.\\d+"))
+                .mapToDouble(scores -> Double.parseDouble(scores.substring(scores.lastIndexOf(' ') + 1)))
+                .min()
+                .orElse(0);
+        return Math.max(worstSet, Double.parseDouble(model.manifest().getOrDefault("scores.kept", "0")));
     }
 
     /** Formats a fraction as in stored manifests: {@code 99.5 %}. */
