@@ -39,7 +39,11 @@ final class TopicCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Path data = options.data(
-                TopicData.DEVELOPMENT, TopicData.MULTILINGUAL_DEVELOPMENT, TopicRun.RECENT, TopicRun.OLDER);
+                TopicData.POOL,
+                TopicData.DEVELOPMENT,
+                TopicData.MULTILINGUAL_DEVELOPMENT,
+                TopicRun.RECENT,
+                TopicRun.OLDER);
         Model measured = model == null ? ParagraphClassifier.builtIn().model() : ModelFile.read(model);
         RunInfo info = RunInfo.here("topic", Reports.root(), "", "", "");
         options.write(

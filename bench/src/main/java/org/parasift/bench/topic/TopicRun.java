@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.ScoreReport;
@@ -39,6 +42,17 @@ public final class TopicRun {
     private static final String COUNTS = "Articles | Dropped | Review | Kept | Fraction dropped";
     private static final List<Double> THRESHOLDS = List.of(0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6);
 
+    /** The baseline's word stems, taken from the definition of geopolitics and not tuned. */
+    private static final List<String> KEYWORDS =
+            List.of(("war, diplomac, diplomat, embass, foreign minist, treaty, alliance, nato,"
+                            + " united nations, border, espionage, tariff, sanction, military, troop, missile, nuclear, invasion,"
+                            + " ceasefire, insurgen, coup, rebel, militia, terroris, bandit, election, uprising, repression")
+                    .split(", "));
+
+    /** Matches a stem at the start of a word; the two shortest, as in "warm" and "couple", only as whole words. */
+    private static final Pattern KEYWORD =
+            Pattern.compile("\\b(?!(?:war|coup)(?!s?\\b))(?:" + String.join("|", KEYWORDS) + ")");
+
     /** Each side of a 95% interval. */
     private static final double ONE_SIDED = 0.975;
 
@@ -65,25 +79,25 @@ public final class TopicRun {
         List<Result> results = classify(development);
         TopicData multilingual = TopicData.labelled(data.resolve(TopicData.MULTILINGUAL_DEVELOPMENT));
         hashes.putAll(multilingual.hashes());
+        TopicData test = TopicData.test(data, labels);
+        hashes.putAll(test.hashes());
+        List<Result> tested = classify(test);
         List<Table> tables = List.of(
+                testSet(tested),
                 byLabel(results),
                 bySection(results),
                 byThreshold(results),
                 checks(data, labels, hashes),
                 byInput(results),
                 byLanguage(classify(multilingual)));
-        List<Topic> other = topics(results, TopicLabel.OTHER);
-        List<Topic> geopolitics = topics(results, TopicLabel.GEOPOLITICS);
-        long sites = results.stream()
-                .map(result -> result.article().site())
-                .distinct()
-                .count();
-        String input = results.size() + " model-labelled articles from " + sites + " sites";
+        List<Topic> other = topics(tested, TopicLabel.OTHER);
+        List<Topic> geopolitics = topics(tested, TopicLabel.GEOPOLITICS);
+        String input = tested.size() + " test and " + results.size() + " development articles, model-labelled";
         return new ScoreReport("topic", "Topic model", tables, hashes, input)
                 .withFinding(String.format(
                         Locale.ROOT,
-                        "The topic model drops %d of %d off-topic articles and %d of %d geopolitics articles in the set"
-                                + " on which its threshold was chosen.",
+                        "On the English test set, the topic model drops %d of %d off-topic articles and %d of %d"
+                                + " geopolitics articles.",
                         count(other, Topic.Status.OFF_TOPIC),
                         other.size(),
                         count(geopolitics, Topic.Status.OFF_TOPIC),
@@ -100,16 +114,42 @@ public final class TopicRun {
         return cleaner.withTitle(() -> title).clean(text).topic().orElse(Topic.NOT_CHECKED);
     }
 
+    private static Table testSet(List<Result> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (TopicLabel label : List.of(TopicLabel.OTHER, TopicLabel.GEOPOLITICS, TopicLabel.BORDERLINE)) {
+            List<Topic> topics = topics(results, label);
+            BiConsumer<String, Integer> add = (system, dropped) ->
+                    rows.add(List.of(label.text(), system, topics.size(), dropped, fraction(dropped, topics.size())));
+            add.accept("Parasift", count(topics, Topic.Status.OFF_TOPIC));
+            add.accept("one keyword", withFewerKeywords(results, label, 1));
+            add.accept("two keywords", withFewerKeywords(results, label, 2));
+        }
+        String text = "Random English articles that were used neither in training nor for any setting. They come from"
+                + " the collections of the development set, and were model-labelled from title and lead without seeing"
+                + " predictions. The baselines keep articles with at least one or two of these word stems: "
+                + String.join(", ", KEYWORDS) + ". Intervals are exact binomial 95% intervals.";
+        return new Table("Test set", text, "Label | System | Articles | Dropped | Fraction dropped", rows)
+                .withChart("Fraction dropped", "Fraction dropped", "System", "Label");
+    }
+
+    private static int withFewerKeywords(List<Result> results, TopicLabel label, int required) {
+        return (int) results.stream()
+                .map(Result::article)
+                .filter(article -> article.label() == label)
+                .map(article -> KEYWORD.matcher((article.title() + "\n" + article.text()).toLowerCase(Locale.ROOT)))
+                .filter(matcher ->
+                        matcher.results().map(MatchResult::group).distinct().count() < required)
+                .count();
+    }
+
     private static Table byLabel(List<Result> results) {
         List<List<Object>> rows = new ArrayList<>();
         for (TopicLabel label : TopicLabel.values()) {
             rows.add(row(topics(results, label), label.text()));
         }
         String text = "No article of `topics-dev` was trained on, but the thresholds were chosen on it. Articles marked"
-                + " for review are kept too. Borderline articles count neither as lost nor as missed. Intervals are"
-                + " exact binomial 95% intervals.";
-        return new Table("By label", text, "Label | " + COUNTS, rows)
-                .withChart("Fraction dropped", "Fraction dropped", "Label");
+                + " for review are kept too. Borderline articles count neither as lost nor as missed.";
+        return new Table("Development set", text, "Label | " + COUNTS, rows);
     }
 
     private static Table bySection(List<Result> results) {
@@ -121,7 +161,7 @@ public final class TopicRun {
                             result -> result.article().section(), TreeMap::new, Collectors.toList()))
                     .forEach((section, some) -> rows.add(row(topics(some, label), label.text(), section)));
         }
-        return new Table("By section", "", "Label | Section | " + COUNTS, rows);
+        return new Table("By section", "The articles of `topics-dev`.", "Label | Section | " + COUNTS, rows);
     }
 
     private static Table byThreshold(List<Result> results) {
@@ -135,7 +175,7 @@ public final class TopicRun {
             }
             rows.add(row);
         }
-        String text = "Articles dropped at each value of `--topic-threshold`.";
+        String text = "Articles of `topics-dev` dropped at each value of `--topic-threshold`.";
         return new Table("By threshold", text, "Threshold | Geopolitics | Borderline | Other", rows);
     }
 
@@ -181,7 +221,7 @@ public final class TopicRun {
                 rows.add(row(topics, lead ? "first 50 words" : "whole text", label.text()));
             }
         }
-        return new Table("Without a title", "The articles of `topics-dev` again.", "Input | Label | " + COUNTS, rows);
+        return new Table("Without a title", "The articles of `topics-dev`.", "Input | Label | " + COUNTS, rows);
     }
 
     private static Table byLanguage(List<Result> results) {
@@ -219,13 +259,16 @@ public final class TopicRun {
         int all = topics.size();
         int dropped = count(topics, Topic.Status.OFF_TOPIC);
         int review = count(topics, Topic.Status.REVIEW);
-        Estimate fraction = new Estimate(
-                (double) dropped / Math.max(1, all),
-                Binomial.lowerBound(dropped, all, ONE_SIDED),
-                Binomial.upperBound(dropped, all, ONE_SIDED));
         List<Object> row = new ArrayList<>(List.of(names));
-        row.addAll(List.of(all, dropped, review, all - dropped - review, fraction));
+        row.addAll(List.of(all, dropped, review, all - dropped - review, fraction(dropped, all)));
         return row;
+    }
+
+    private static Estimate fraction(int part, int all) {
+        return new Estimate(
+                (double) part / Math.max(1, all),
+                Binomial.lowerBound(part, all, ONE_SIDED),
+                Binomial.upperBound(part, all, ONE_SIDED));
     }
 
     private static int count(List<Topic> topics, Topic.Status status) {

@@ -50,15 +50,31 @@ class TopicRunTest {
         Files.writeString(data.resolve(TopicRun.OLDER), header + "c,0,on-topic,," + SPORT + "\n");
         Files.writeString(data.resolve("subjects.csv"), "article,subject\nc,geopolitics\n");
         Files.writeString(data.resolve(TopicData.LABELS), "article,subject\nc,mixed\n");
+        Files.write(
+                data.resolve(TopicData.POOL),
+                List.of(
+                        pooled("war", WAR, false),
+                        pooled("quiet", "A warm couple met the diplomats.", false),
+                        pooled("sport", SPORT + " The couple was warm.", false),
+                        pooled("trained", SPORT, true),
+                        pooled("unlabelled", SPORT, false)));
+        Files.createDirectory(data.resolve("recent"));
+        Files.writeString(
+                data.resolve(TopicData.TEST_LABELS),
+                "article,subject\nwar,geopolitics\nquiet,borderline\nsport,other\ntrained,other\n");
 
         ScoreReport report = new TopicRun(model()).run(data, data);
 
         assertThat(rows(report.tables().get(0)))
+                .contains("other Parasift 1 1", "geopolitics Parasift 1 0")
+                .contains("other one keyword 1 1", "geopolitics two keywords 1 0")
+                .contains("borderline one keyword 1 0", "borderline two keywords 1 1");
+        assertThat(rows(report.tables().get(1)))
                 .containsExactly("geopolitics 2 1 0 1", "borderline 1 0 1 0", "other 1 1 0 0");
-        assertThat(rows(report.tables().get(3)))
+        assertThat(rows(report.tables().get(4)))
                 .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
-        assertThat(rows(report.tables().get(5))).containsExactly("ru 0 0 0 0 1 1", "all 0 0 0 0 1 1");
-        assertThat(report.finding()).contains("1 of 1 off-topic articles and 1 of 2 geopolitics");
+        assertThat(rows(report.tables().get(6))).containsExactly("ru 0 0 0 0 1 1", "all 0 0 0 0 1 1");
+        assertThat(report.finding()).contains("1 of 1 off-topic articles and 0 of 1 geopolitics");
     }
 
     private static Model model() {
@@ -73,6 +89,10 @@ class TopicRunTest {
 
     private static String json(String topic, String text) {
         return "{\"id\":\"x\",\"kind\":\"news\",\"topic\":\"" + topic + "\",\"text\":\"" + text + "\"}";
+    }
+
+    private static String pooled(String id, String text, boolean mayTrain) {
+        return "{\"id\":\"" + id + "\",\"may_train\":" + mayTrain + ",\"text\":\"" + text + "\"}";
     }
 
     /** Returns each row without its last column. */

@@ -44,6 +44,9 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     /** The name of the label file that adds to and overrides the other topic labels. */
     public static final String LABELS = "topics.csv";
 
+    /** The labels of the test set, relative to the label folder. They inform neither training nor thresholds. */
+    public static final String TEST_LABELS = "recent/topics-test.csv";
+
     /** Model-written news briefs from countries and sections that the real articles lack, relative to the label folder. */
     private static final String BRIEFS = "synthetic/briefs.jsonl";
 
@@ -115,6 +118,19 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             throw new InputException(
                     labels.resolve(LABELS).toString(), 0, "article " + id, "the id of a trainable article");
         }
+        return new TopicData(articles, hashes);
+    }
+
+    /** Reads the articles of {@link #POOL} that {@link #TEST_LABELS} names, except any that training may use. */
+    public static TopicData test(Path data, Path labels) throws IOException {
+        SortedMap<String, String> hashes = new TreeMap<>();
+        Map<String, String> topics = table(labels.resolve(TEST_LABELS), hashes);
+        List<TopicArticle> articles = new ArrayList<>();
+        read(data.resolve(POOL), hashes, json -> {
+            if (!json.path("may_train").asBoolean()) {
+                add(articles, json, topics.getOrDefault(json.path("id").asText(), ""), 1);
+            }
+        });
         return new TopicData(articles, hashes);
     }
 
