@@ -22,6 +22,7 @@ from systems import Record, System, for_articles, for_pages
 
 OURS = "Parasift"
 SPEED = "MB/s"
+_PASSES = 4  # at least; the first half is warm-up
 _LINE_BREAK = re.compile("[\n\v\f\r\x85\u2028\u2029]")
 _INVISIBLE = re.compile("^[\\s\u200b-\u200f\u2060\ufeff\xad]+|[\\s\u200b-\u200f\u2060\ufeff\xad]+$")
 _CITATION = re.compile(r"\[\d*]|\[edit]|\[citation needed]")  # C4 deletes these from the lines it keeps
@@ -105,7 +106,7 @@ def measure(
         print(f"running {name} on {field}", file=sys.stderr)
         times: list[float] = []
         # The JIT compiler shares the core, so Java needs longer to reach its final speed.
-        while not times or sum(times) < seconds * (4 if name == OURS else 1):
+        while len(times) < (_PASSES if seconds else 1) or sum(times) < seconds * (4 if name == OURS else 1):
             start = time.perf_counter()
             outputs[name] = system(records)
             times.append(time.perf_counter() - start)
@@ -203,8 +204,9 @@ def tables(labels: list[Record], grams: list[Record], speeds: list[Record], held
     )
     speed = (
         "One Python process calls every system, pinned to one core together with Parasift's JVM. Each system repeats"
-        " its input for at least 5 s, or 20 s for Parasift, whose JIT compiler shares the core. Speeds are the median"
-        " of the later half of the passes, in MB of input. The first pass includes starting Java and loading models."
+        " its input at least four times and for 5 s, or 20 s for Parasift, whose JIT compiler shares the core. Speeds"
+        " are the median of the later half of the passes, in MB of input. The first pass includes starting Java and"
+        " loading models."
     )
     return [
         table("Boilerplate in text", text, labels, "Spam F1", None),
