@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OffTopicLanguagesTest {
@@ -23,6 +24,22 @@ class OffTopicLanguagesTest {
         CleanedArticle kept = ArticleCleaner.builtIn().keepOtherLanguages().clean(SPANISH);
         assertThat(kept.text()).isEqualTo(SPANISH);
         assertThat(kept.topic()).contains(Topic.NOT_CHECKED);
+    }
+
+    @Test
+    void theLettersOfTheInsideWordsDoNotMakeAnArticleEnglish() {
+        String dutch = """
+                De voetbalclub uit Drenthe heeft zaterdag de bekerwedstrijd gewonnen na een spannende verlenging.
+                Volgens de trainer leeft heel Drenthe mee met de ploeg, die dit seizoen nog geen enkele keer verloor.
+                De bibliotheek en het theater in Drenthe zenden de volgende wedstrijd uit op een groot scherm.
+                Supporters uit Drenthe kunnen vanaf maandag kaarten kopen bij de apotheek naast het stadion in Drenthe.
+                """;
+        String hindi = "Weather: आज शहर में तेज़ बारिश होगी और स्कूल बंद रहेंगे।\n".repeat(2)
+                + "Weather: मौसम विभाग ने कल के लिए भी चेतावनी जारी की है।\n"
+                + "Weather: किसानों को फसल की कटाई रोकने की सलाह दी गई है।\n";
+        for (String text : List.of(dutch, hindi)) {
+            assertThat(ArticleCleaner.builtIn().clean(text).topic()).as(text).contains(Topic.NOT_CHECKED);
+        }
     }
 
     @Test

@@ -20,7 +20,7 @@ public final class LanguageCheck {
     /** Shorter texts may be menus, names or titles. */
     private static final int ENOUGH_LETTERS = 100;
 
-    /** English has <i>the</i>, alone or within words, once in 50 letters; other languages have it once in 1,000. */
+    /** An English word starts with <i>the</i> about once in 60 letters. */
     private static final int LETTERS_PER_THE = 200;
 
     /** Fewer words can be technical terms or names in lower case. */
@@ -74,10 +74,13 @@ public final class LanguageCheck {
         return the * LETTERS_PER_THE > read + 2 * SAMPLE;
     }
 
+    /** Counts the words that start with <i>the</i>. Inside a word, as in <i>Drenthe</i> or <i>weather</i>, it is no evidence. */
     private static int the(char[] text, int from, int to) {
         int count = 0;
         for (int i = from + 2; i < to; i++) {
-            count += (text[i] | 0x20) == 'e' && (text[i - 1] | 0x20) == 'h' && (text[i - 2] | 0x20) == 't' ? 1 : 0;
+            if ((text[i] | 0x20) == 'e' && (text[i - 1] | 0x20) == 'h' && (text[i - 2] | 0x20) == 't') {
+                count += i == 2 || !Character.isLetter(text[i - 3]) ? 1 : 0;
+            }
         }
         return count;
     }
