@@ -1,8 +1,8 @@
 package org.parasift.features;
 
-import java.util.Arrays;
 import java.util.function.IntPredicate;
 import org.parasift.features.text.ArticleText;
+import org.parasift.features.text.Buffers;
 import org.parasift.features.text.Stemmer;
 import org.parasift.features.text.Vocabulary;
 import org.parasift.features.text.WordLists;
@@ -42,8 +42,7 @@ public final class ArticleWords {
 
     private final FeatureVector counts = new FeatureVector();
     private final FeatureVector vector = new FeatureVector();
-    private final Tokens titleTokens = new Tokens();
-    private char[] titleChars = new char[256];
+    private final ArticleText titleText = new ArticleText();
     private float[] wordWeights = new float[512];
 
     /** Creates an extractor. */
@@ -70,10 +69,11 @@ public final class ArticleWords {
                 add(text.chars(), text.tokens(), vocabulary.firstToken(word), wordWeights[word]);
             }
         }
-        tokenize(title);
+        titleText.read(title, Tokenizer.standard());
+        Tokens titleTokens = titleText.tokens();
         for (int i = 0; i < titleTokens.size(); i++) {
             if ((WordLists.of(titleTokens.hash(i)) & WordLists.STOP) == 0) {
-                add(titleChars, titleTokens, i, TITLE_WEIGHT);
+                add(titleText.chars(), titleTokens, i, TITLE_WEIGHT);
             }
         }
         return counts;
@@ -118,10 +118,7 @@ public final class ArticleWords {
     }
 
     private void weighWords(ArticleText text, Vocabulary vocabulary, IntPredicate story) {
-        if (wordWeights.length < vocabulary.size()) {
-            wordWeights = new float[2 * vocabulary.size()];
-        }
-        Arrays.fill(wordWeights, 0, vocabulary.size(), 0);
+        wordWeights = Buffers.zeroed(wordWeights, vocabulary.size());
         int position = 0;
         for (int p = 0; p < text.paragraphs() && position < MAX_TOKENS; p++) {
             if (!story.test(p)) {
@@ -148,15 +145,6 @@ public final class ArticleWords {
             last--;
         }
         return ".!?".indexOf(text.chars()[last]) >= 0;
-    }
-
-    private void tokenize(String title) {
-        if (titleChars.length < title.length()) {
-            titleChars = new char[title.length()];
-        }
-        title.getChars(0, title.length(), titleChars, 0);
-        titleTokens.clear();
-        Tokenizer.standard().tokenize(titleChars, 0, Tokenizer.normalize(titleChars, 0, title.length()), titleTokens);
     }
 
     private void add(char[] chars, Tokens tokens, int token, float weight) {

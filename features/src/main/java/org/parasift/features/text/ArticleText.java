@@ -35,13 +35,12 @@ public final class ArticleText {
     public void read(TokenizedArticle tokenized) {
         if (copy(tokenized.article())) {
             tokenize(tokenized.tokenizer());
-            source = tokenized;
-            return;
-        }
-        tokens = tokenized.tokens();
-        for (int p = 0; p < paragraphs; p++) {
-            firstToken[p] = tokenized.first(p);
-            firstToken[p + 1] = tokenized.end(p);
+        } else {
+            tokens = tokenized.tokens();
+            for (int p = 0; p < paragraphs; p++) {
+                firstToken[p] = tokenized.first(p);
+                firstToken[p + 1] = tokenized.end(p);
+            }
         }
         source = tokenized;
     }
@@ -159,12 +158,9 @@ public final class ArticleText {
             chars = new char[Math.max(length, 2 * chars.length)];
         }
         paragraphs = newParagraphs;
-        if (start.length < paragraphs) {
-            int capacity = Math.max(paragraphs, 2 * start.length);
-            start = Arrays.copyOf(start, capacity);
-            end = Arrays.copyOf(end, capacity);
-            block = Arrays.copyOf(block, capacity);
-            firstToken = Arrays.copyOf(firstToken, capacity + 1);
-        }
+        start = Buffers.fit(start, paragraphs);
+        end = Buffers.fit(end, paragraphs);
+        block = Buffers.fit(block, paragraphs);
+        firstToken = Buffers.fit(firstToken, paragraphs + 1);
     }
 }
