@@ -59,6 +59,10 @@ public final class BlockFeatures {
 
         private Columns() {}
 
+        void add(String name, IntToDoubleFunction value) {
+            add(name, "", value);
+        }
+
         /** The name has two parts so that scoring a page concatenates no strings. */
         void add(String prefix, String suffix, IntToDoubleFunction value) {
             prefixes.add(prefix);
@@ -197,17 +201,16 @@ public final class BlockFeatures {
         double typical = new Sums(n, i -> text.size[i] * text.size[i]).total() / (size.total() + 1);
         around("block:length", i -> text.size[i]);
         around("block:sentence", sentences::at);
-        first.add("block:relative-length", "", i -> text.size[i] / (typical + 1));
-        first.add("block:word-length", "", i -> text.size[i] / (text.words(i) + 1));
+        first.add("block:relative-length", i -> text.size[i] / (typical + 1));
+        first.add("block:word-length", i -> text.size[i] / (text.words(i) + 1));
         for (int sign = 0; sign < text.signs.length; sign++) {
             float[] values = text.signs[sign];
             first.add("block:", BlockText.SIGNS.get(sign), i -> values[i]);
         }
         first.add(
                 "block:first-character",
-                "",
                 i -> BlockText.kind(blocks.get(i).text().charAt(0)));
-        first.add("block:last-character", "", i -> ending(blocks.get(i).text()));
+        first.add("block:last-character", i -> ending(blocks.get(i).text()));
         for (int cue = 0; cue < BlockText.CUES.names().size(); cue++) {
             int bit = cue;
             first.add("phrase:", BlockText.CUES.names().get(cue), i -> text.cues[i] >> bit & 1);
@@ -227,18 +230,18 @@ public final class BlockFeatures {
             Sums having = new Sums(n, i -> text.has(i, cue) ? text.size[i] : 0);
             first.add("near:container-", name, i -> mean(having, layout.container[i]));
         }
-        first.add("copy:count", "", i -> copies[text.original[i]]);
-        first.add("copy:distance", "", i -> i - text.original[i]);
-        first.add("copy:phrases", "", i -> repeated[i]);
-        first.add("match:title", "", i -> title[i]);
-        first.add("match:description", "", i -> description[i]);
-        first.add("match:declared-body", "", i -> body[i]);
-        first.add("match:story", "", i -> cohesion[i]);
+        first.add("copy:count", i -> copies[text.original[i]]);
+        first.add("copy:distance", i -> i - text.original[i]);
+        first.add("copy:phrases", i -> repeated[i]);
+        first.add("match:title", i -> title[i]);
+        first.add("match:description", i -> description[i]);
+        first.add("match:declared-body", i -> body[i]);
+        first.add("match:story", i -> cohesion[i]);
         Sums cohesive = new Sums(n, i -> cohesion[i] * text.size[i]);
-        first.add("match:story-nearby", "", i -> mean(cohesive, i - 2, i + 3));
-        first.add("match:story-container", "", i -> mean(cohesive, layout.container[i]));
-        first.add("near:sentences-before", "", i -> sentences.of(i - 5, i));
-        first.add("near:sentences-after", "", i -> sentences.of(i + 1, i + 6));
+        first.add("match:story-nearby", i -> mean(cohesive, i - 2, i + 3));
+        first.add("match:story-container", i -> mean(cohesive, layout.container[i]));
+        first.add("near:sentences-before", i -> sentences.of(i - 5, i));
+        first.add("near:sentences-after", i -> sentences.of(i + 1, i + 6));
         return cohesion;
     }
 
@@ -252,18 +255,18 @@ public final class BlockFeatures {
 
     private void addMarkup() {
         around("link:text", this::link);
-        first.add("link:count", "", i -> blocks.get(i).links());
-        first.add("link:edges", "", i -> blocks.get(i).edges());
-        first.add("tag:bold", "", i -> blocks.get(i).bold());
-        first.add("tag:italic", "", i -> blocks.get(i).italic());
-        first.add("tag:control", "", i -> blocks.get(i).control());
-        first.add("near:images-before", "", i -> blocks.get(i).images());
-        first.add("near:images-after", "", i -> i + 1 < n ? blocks.get(i + 1).images() : 0);
+        first.add("link:count", i -> blocks.get(i).links());
+        first.add("link:edges", i -> blocks.get(i).edges());
+        first.add("tag:bold", i -> blocks.get(i).bold());
+        first.add("tag:italic", i -> blocks.get(i).italic());
+        first.add("tag:control", i -> blocks.get(i).control());
+        first.add("near:images-before", i -> blocks.get(i).images());
+        first.add("near:images-after", i -> i + 1 < n ? blocks.get(i + 1).images() : 0);
         Sums inputs = new Sums(n, i -> blocks.get(i).inputs());
-        first.add("near:inputs", "", i -> inputs.of(i - 1, i + 4));
+        first.add("near:inputs", i -> inputs.of(i - 1, i + 4));
         for (int m = 0; m < BlockLayout.MARKS.size(); m++) {
             int mark = m;
-            first.add(BlockLayout.MARKS.get(m), "", i -> {
+            first.add(BlockLayout.MARKS.get(m), i -> {
                 int e = layout.nearest(i, mark);
                 if (e == 0) {
                     return 0;
@@ -277,28 +280,28 @@ public final class BlockFeatures {
     }
 
     private void addPosition() {
-        first.add("place:fraction", "", i -> i / (double) n);
-        first.add("place:page-prose", "", i -> prose.total());
-        first.add("place:depth-change-before", "", i -> depth(i) - depth(Math.max(0, i - 1)));
-        first.add("place:depth-change-after", "", i -> depth(i) - depth(Math.min(n - 1, i + 1)));
+        first.add("place:fraction", i -> i / (double) n);
+        first.add("place:page-prose", i -> prose.total());
+        first.add("place:depth-change-before", i -> depth(i) - depth(Math.max(0, i - 1)));
+        first.add("place:depth-change-after", i -> depth(i) - depth(Math.min(n - 1, i + 1)));
         int top = Math.max(0, headline);
         int[] common = layout.commonAncestors(n == 0 ? 0 : layout.element[top]);
-        first.add("place:from-headline", "", i -> i - top);
-        first.add("place:prose-from-headline", "", i -> prose.of(top, i));
-        first.add("place:prose-with-headline", "", i -> fraction(prose, common[layout.element[i]]));
+        first.add("place:from-headline", i -> i - top);
+        first.add("place:prose-from-headline", i -> prose.of(top, i));
+        first.add("place:prose-with-headline", i -> fraction(prose, common[layout.element[i]]));
         // Some pages append further complete articles.
         Sums headlines = new Sums(n, i -> layout.sameStyle[i] == layout.sameStyle[top] && i > top ? 1 : 0);
-        first.add("place:further-headlines", "", i -> headlines.of(0, i + 1));
-        first.add("place:article-of-headline", "", i -> {
+        first.add("place:further-headlines", i -> headlines.of(0, i + 1));
+        first.add("place:article-of-headline", i -> {
             int article = layout.nearest(i, ARTICLE);
             return article == 0 ? 0 : layout.from[article] <= top && top < layout.to[article] ? 1 : -1;
         });
-        first.add("place:from-heading", "", i -> i - heading[i]);
-        first.add("place:to-container-end", "", i -> layout.to[layout.container[i]] - i);
+        first.add("place:from-heading", i -> i - heading[i]);
+        first.add("place:to-container-end", i -> layout.to[layout.container[i]] - i);
         Sums links = new Sums(n, i -> link(i) * text.size[i]);
         Sums images = new Sums(n, i -> Math.min(1, blocks.get(i).images()));
-        first.add("link:section", "", i -> mean(links, heading[i] + 1, nextHeading[i]));
-        first.add("link:heading", "", i -> heading[i] < 0 ? -1 : link(heading[i]));
+        first.add("link:section", i -> mean(links, heading[i] + 1, nextHeading[i]));
+        first.add("link:heading", i -> heading[i] < 0 ? -1 : link(heading[i]));
         for (int level = 0; level < 3; level++) {
             int[] box = containers(level);
             first.add("link:container", LEVELS[level], i -> mean(links, box[i]));
@@ -311,8 +314,8 @@ public final class BlockFeatures {
         int[] styled = sizes(layout.sameStyle);
         double[] styleLinks = totals(layout.sameStyle, links);
         double[] styleSizes = totals(layout.sameStyle, size);
-        first.add("container:same-style", "", i -> styled[layout.sameStyle[i]]);
-        first.add("link:same-style", "", i -> styleLinks[layout.sameStyle[i]] / styleSizes[layout.sameStyle[i]]);
+        first.add("container:same-style", i -> styled[layout.sameStyle[i]]);
+        first.add("link:same-style", i -> styleLinks[layout.sameStyle[i]] / styleSizes[layout.sameStyle[i]]);
         addPooled(first, "prose:", prose);
     }
 
@@ -324,23 +327,23 @@ public final class BlockFeatures {
         Sums mass = new Sums(n, i -> story[i] * text.size[i]);
         Sums count = new Sums(n, i -> story[i]);
         double best = Arrays.stream(story).max().orElse(0);
-        columns.add("story:own", "", i -> story[i]);
-        columns.add("story:relative", "", i -> story[i] / (best + 1e-6));
-        columns.add("story:previous", "", i -> count.at(i - 1));
-        columns.add("story:next", "", i -> count.at(i + 1));
-        columns.add("story:second-previous", "", i -> count.at(i - 2));
-        columns.add("story:second-next", "", i -> count.at(i + 2));
-        columns.add("story:blocks-before", "", i -> count.of(i - 5, i));
-        columns.add("story:blocks-after", "", i -> count.of(i + 1, i + 6));
-        columns.add("story:heading", "", i -> count.at(heading[i]));
-        columns.add("story:section", "", i -> mean(mass, heading[i] + 1, nextHeading[i]));
-        columns.add("story:total", "", i -> mass.total());
+        columns.add("story:own", i -> story[i]);
+        columns.add("story:relative", i -> story[i] / (best + 1e-6));
+        columns.add("story:previous", i -> count.at(i - 1));
+        columns.add("story:next", i -> count.at(i + 1));
+        columns.add("story:second-previous", i -> count.at(i - 2));
+        columns.add("story:second-next", i -> count.at(i + 2));
+        columns.add("story:blocks-before", i -> count.of(i - 5, i));
+        columns.add("story:blocks-after", i -> count.of(i + 1, i + 6));
+        columns.add("story:heading", i -> count.at(heading[i]));
+        columns.add("story:section", i -> mean(mass, heading[i] + 1, nextHeading[i]));
+        columns.add("story:total", i -> mass.total());
         int top = Math.max(0, headline);
         Sums surplus = new Sums(n, i -> (story[i] - 0.5) * (text.size[i] + 20));
         int[] run = surplus.bestRange();
-        columns.add("story:from-headline", "", i -> mass.of(top, i));
-        columns.add("story:from-run", "", i -> i < run[0] ? i - run[0] : Math.max(0, i + 1 - run[1]));
-        columns.add("story:to-run-end", "", i -> run[1] - i);
+        columns.add("story:from-headline", i -> mass.of(top, i));
+        columns.add("story:from-run", i -> i < run[0] ? i - run[0] : Math.max(0, i + 1 - run[1]));
+        columns.add("story:to-run-end", i -> run[1] - i);
         double[] gap = new double[n];
         for (int i = top + 1; i < n; i++) {
             gap[i] = story[i - 1] > 0.7 ? 0 : gap[i - 1] + 1;
@@ -349,8 +352,8 @@ public final class BlockFeatures {
         for (int i = top + 1; i < n; i++) {
             widest[i] = mass.of(top + 1, i) < 4 * PROSE ? 0 : Math.max(widest[i - 1], gap[i]);
         }
-        columns.add("story:gap", "", i -> gap[i]);
-        columns.add("story:widest-gap", "", i -> widest[i]);
+        columns.add("story:gap", i -> gap[i]);
+        columns.add("story:widest-gap", i -> widest[i]);
         int[] common = layout.commonAncestors(n == 0 ? 0 : layout.element[top]);
         int start = top;
         while (start + 1 < n && mass.of(top + 1, start + 1) < 4 * PROSE) {
@@ -358,11 +361,9 @@ public final class BlockFeatures {
         }
         int opening = n == 0 ? 0 : layout.element[start];
         int[] withOpening = layout.commonAncestors(opening);
-        columns.add("story:with-headline", "", i -> fraction(mass, common[layout.element[i]]));
+        columns.add("story:with-headline", i -> fraction(mass, common[layout.element[i]]));
         columns.add(
-                "story:levels-from-opening",
-                "",
-                i -> layout.depth[opening] - layout.depth[withOpening[layout.element[i]]]);
+                "story:levels-from-opening", i -> layout.depth[opening] - layout.depth[withOpening[layout.element[i]]]);
         addPooled(columns, "story:", mass);
         return columns;
     }
@@ -404,9 +405,14 @@ public final class BlockFeatures {
     }
 
     private void around(String name, IntToDoubleFunction value) {
-        first.add(name, "", value);
-        first.add(name, "-previous", i -> i > 0 ? value.applyAsDouble(i - 1) : -1);
-        first.add(name, "-next", i -> i + 1 < n ? value.applyAsDouble(i + 1) : -1);
+        first.add(name, value);
+        shifted(name, 1, value);
+    }
+
+    /** Adds first-stage columns with the values of the blocks at a distance before and after each block. */
+    void shifted(String name, int distance, IntToDoubleFunction value) {
+        first.add(name, "-previous", i -> i >= distance ? value.applyAsDouble(i - distance) : -1);
+        first.add(name, "-next", i -> i + distance < n ? value.applyAsDouble(i + distance) : -1);
     }
 
     private int[] containers(int level) {

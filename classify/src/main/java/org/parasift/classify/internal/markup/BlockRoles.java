@@ -39,15 +39,15 @@ public final class BlockRoles {
             return;
         }
         Columns columns = page.first();
-        columns.add("role:note", "", i -> citing(i) >= 0 ? 1 : 0);
-        columns.add("role:before-note", "", i -> i + 1 < n && citing(i + 1) >= 0 ? 1 : 0);
-        columns.add("role:post", "", i -> blocks.get(i).post() ? 1 : 0);
+        columns.add("role:note", i -> citing(i) >= 0 ? 1 : 0);
+        columns.add("role:before-note", i -> i + 1 < n && citing(i + 1) >= 0 ? 1 : 0);
+        columns.add("role:post", i -> blocks.get(i).post() ? 1 : 0);
         Sums posts = new Sums(n, i -> blocks.get(i).post() ? 1 : 0);
-        columns.add("near:posts", "", i -> posts.of(i - 3, i + 4));
-        columns.add("near:since-handle", "", since(i -> PlaceColumns.hasHandle(text(i))));
-        columns.add("near:since-colon", "", since(i -> page.size(i) > SHORT / 2f && text(i).endsWith(":")));
-        columns.add("near:since-own-section", "", since(i -> PlaceColumns.opensOwnSection(text(i))));
-        columns.add("copy:new-place", "", i -> isInNewPlace(page, i) ? 1 : 0);
+        columns.add("near:posts", i -> posts.of(i - 3, i + 4));
+        columns.add("near:since-handle", since(i -> PlaceColumns.hasHandle(text(i))));
+        columns.add("near:since-colon", since(i -> page.size(i) > SHORT / 2f && text(i).endsWith(":")));
+        columns.add("near:since-own-section", since(i -> PlaceColumns.opensOwnSection(text(i))));
+        columns.add("copy:new-place", i -> isInNewPlace(page, i) ? 1 : 0);
 
         int[] endings = new int[n];
         long[] cues = new long[n];
@@ -55,20 +55,20 @@ public final class BlockRoles {
             endings[i] = PlaceColumns.ending(text(i));
             cues[i] = CUES.find(text(i), CUE_CHARS);
         }
-        columns.add("block:ending", "", i -> endings[i]);
-        shifted(columns, "block:ending", 1, i -> endings[i]);
-        shifted(columns, "block:length-2", 2, page::size);
-        shifted(columns, "match:story", 1, i -> page.cohesion[i]);
-        shifted(columns, "block:digits", 1, i -> page.text.signs[0][i]);
+        columns.add("block:ending", i -> endings[i]);
+        page.shifted("block:ending", 1, i -> endings[i]);
+        page.shifted("block:length-2", 2, page::size);
+        page.shifted("match:story", 1, i -> page.cohesion[i]);
+        page.shifted("block:digits", 1, i -> page.text.signs[0][i]);
         Sums brief = new Sums(n, i -> page.size(i) < SHORT ? 1 : 0);
-        columns.add("near:short-before", "", i -> brief.of(i - 5, i));
-        columns.add("near:short-after", "", i -> brief.of(i + 1, i + 6));
-        columns.add("place:blocks-before", "", i -> Math.min(i, 3 * NEAR));
-        columns.add("place:blocks-after", "", i -> Math.min(n - 1 - i, 3 * NEAR));
-        columns.add("place:page-short", "", i -> brief.total() / n);
+        columns.add("near:short-before", i -> brief.of(i - 5, i));
+        columns.add("near:short-after", i -> brief.of(i + 1, i + 6));
+        columns.add("place:blocks-before", i -> Math.min(i, 3 * NEAR));
+        columns.add("place:blocks-after", i -> Math.min(n - 1 - i, 3 * NEAR));
+        columns.add("place:page-short", i -> brief.total() / n);
         Sums sentences = new Sums(n, i -> page.text.sentence[i] ? page.size(i) : 0);
         Sums all = new Sums(n, page::size);
-        columns.add("place:page-sentences", "", i -> sentences.total() / all.total());
+        columns.add("place:page-sentences", i -> sentences.total() / all.total());
         for (int cue = 0; cue < CUES.names().size(); cue++) {
             int bit = cue;
             columns.add("phrase:any-", CUES.names().get(cue), i -> cues[i] >> bit & 1);
@@ -85,15 +85,15 @@ public final class BlockRoles {
         if (!page.withRoles) {
             return columns;
         }
-        columns.add("story:citing", "", i -> citing(i) < 0 ? -1 : story[citing(i)]);
+        columns.add("story:citing", i -> citing(i) < 0 ? -1 : story[citing(i)]);
         double[] before = new double[n];
         double[] after = new double[n];
         for (int i = 1; i < n; i++) {
             before[i] = isProse(i - 1) ? story[i - 1] : before[i - 1];
             after[n - 1 - i] = isProse(n - i) ? story[n - i] : after[n - i];
         }
-        columns.add("story:last-prose", "", i -> before[i]);
-        columns.add("story:next-prose", "", i -> after[i]);
+        columns.add("story:last-prose", i -> before[i]);
+        columns.add("story:next-prose", i -> after[i]);
         return columns;
     }
 
@@ -128,11 +128,6 @@ public final class BlockRoles {
             since[i] = matches.test(i) ? 0 : i == 0 ? NEAR : Math.min(NEAR, since[i - 1] + 1);
         }
         return i -> since[i];
-    }
-
-    private void shifted(Columns columns, String name, int distance, IntToDoubleFunction value) {
-        columns.add(name, "-previous", i -> i >= distance ? value.applyAsDouble(i - distance) : -1);
-        columns.add(name, "-next", i -> i + distance < n ? value.applyAsDouble(i + distance) : -1);
     }
 
     private static String resource(String name) {

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.markup;
 
 import java.util.Arrays;
 import java.util.List;
+import org.parasift.classify.internal.text.PlaceColumns;
 
 /** Describes the characters and words of each block, without a dictionary of its language. */
 final class BlockText {
@@ -83,7 +84,7 @@ final class BlockText {
                 signs[sign][i] = kinds[sign] / size[i];
             }
             cues[i] = CUES.find(text, CUE_CHARS);
-            sentence[i] = endsSentence(text);
+            sentence[i] = PlaceColumns.endsSentence(text);
             hashes[i] = text.hashCode();
         }
         original = Counts.groups(hashes);
@@ -140,14 +141,6 @@ final class BlockText {
         if (length > 0) {
             words[wordCount++] = hash << 1 | (length > 4 ? 1 : 0);
         }
-    }
-
-    private static boolean endsSentence(String text) {
-        int end = text.length() - 1;
-        while (end > 0 && "\"'”“’»«」』)".indexOf(text.charAt(end)) >= 0) {
-            end--;
-        }
-        return end >= 0 && ".!?。！？।؟۔።։".indexOf(text.charAt(end)) >= 0;
     }
 
     /** Classifies a character as 0 for a digit, 1 for a capital, 2 for another letter, or 3. */

@@ -193,10 +193,7 @@ final class LineGroups {
     }
 
     private static boolean endsSentence(String line, String next) {
-        int end = line.length() - 1;
-        while (end > 0 && "\"”’')]".indexOf(line.charAt(end)) >= 0) {
-            end--;
-        }
+        int end = SentenceEnds.lastBefore(line, line.length(), SentenceEnds.CLOSERS);
         // U.S. | troops      said." | , he added
         boolean goesOn = (SentenceEnds.isAbbreviation(line, end) && startsLowerCase(next)) || next.startsWith(",");
         return end >= 0 && ".!?…:".indexOf(line.charAt(end)) >= 0 && !goesOn;

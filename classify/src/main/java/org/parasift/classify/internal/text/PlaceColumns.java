@@ -131,12 +131,15 @@ public final class PlaceColumns {
                 && (at == 0 || !Character.isLetterOrDigit(line.charAt(at - 1)));
     }
 
+    /** Returns whether a line ends like a sentence or a question. */
+    public static boolean endsSentence(String line) {
+        int ending = ending(line);
+        return ending == SENTENCE || ending == QUESTION;
+    }
+
     /** Classifies how a line ends: as a sentence, openly, as a short heading, with a colon or with a question mark. */
     public static int ending(String line) {
-        int last = line.length() - 1;
-        while (last > 0 && "\"'”“’»«」』)".indexOf(line.charAt(last)) >= 0) {
-            last--;
-        }
+        int last = SentenceEnds.lastBefore(line, line.length(), "\"'”“’»«」』)");
         return switch (last < 0 ? ' ' : line.charAt(last)) {
             case '.', '!', '。', '！', '।', '۔', '։', '።' -> SENTENCE;
             case '?', '？', '؟' -> QUESTION;

@@ -4,7 +4,7 @@ import org.parasift.features.text.Chars;
 
 /** Finds the ends of English sentences without allocating, including ends that lack the following space. */
 public final class SentenceEnds {
-    private static final String CLOSERS = "\"”’')]";
+    static final String CLOSERS = "\"”’')]";
 
     private SentenceEnds() {}
 
@@ -31,11 +31,17 @@ public final class SentenceEnds {
 
     /** Returns whether the text before {@code end} finishes with sentence punctuation. */
     public static boolean isTerminated(String text, int end) {
+        int last = lastBefore(text, end, CLOSERS);
+        return last > 0 && ".!?".indexOf(text.charAt(last)) >= 0 && text.charAt(last - 1) != '.';
+    }
+
+    /** Returns the offset of the last character before {@code end} that is not a closing quote or bracket. */
+    static int lastBefore(String text, int end, String closers) {
         int last = end - 1;
-        while (last > 0 && CLOSERS.indexOf(text.charAt(last)) >= 0) {
+        while (last > 0 && closers.indexOf(text.charAt(last)) >= 0) {
             last--;
         }
-        return last > 0 && ".!?".indexOf(text.charAt(last)) >= 0 && text.charAt(last - 1) != '.';
+        return last;
     }
 
     /** Returns whether the period at {@code dot} follows an initial or a short title, as in "U.S." or "Gen.". */
