@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.token.TokenizedArticle;
@@ -56,58 +55,40 @@ final class PhraseRules {
                 .add(new Phrase(keep, text.strip(), rank, words));
     }
 
-    private boolean isEmpty() {
-        return phrases.isEmpty();
-    }
-
     /** Classifies an article and applies the phrases. A match has probability 1 and any label that fits its decision. */
     Result classify(ParagraphClassifier classifier, Article article) {
         List<Verdict> verdicts = new ArrayList<>(classifier.classify(article));
-        List<String> reasons = new ArrayList<>();
-        for (Optional<Phrase> deciding : deciding(article)) {
-            reasons.add(deciding.map(phrase -> "phrase: " + phrase.text).orElse(""));
-            if (deciding.isPresent()) {
-                int p = reasons.size() - 1;
-                Verdict old = verdicts.get(p);
-                boolean keep = deciding.get().keep;
-                verdicts.set(
-                        p,
-                        new Verdict(
-                                old.paragraph(),
-                                label(old, classifier.model().policy().dropLabel(), keep),
-                                1,
-                                keep ? Decision.KEEP : Decision.DROP,
-                                old.probabilities(),
-                                Basis.PARAGRAPH));
-            }
-        }
+        List<String> reasons = new ArrayList<>(Collections.nCopies(verdicts.size(), ""));
+        deciding(article).forEach((p, phrase) -> {
+            Verdict old = verdicts.get(p);
+            String label = label(old, classifier.model().policy().dropLabel(), phrase.keep);
+            Decision decision = phrase.keep ? Decision.KEEP : Decision.DROP;
+            verdicts.set(p, new Verdict(old.paragraph(), label, 1, decision, old.probabilities()));
+            reasons.set(p, "phrase: " + phrase.text);
+        });
         return new Result(verdicts, reasons);
     }
 
     /** Returns whether any paragraph contains a phrase. */
     boolean matches(Article article) {
-        return deciding(article).stream().anyMatch(Optional::isPresent);
+        return !deciding(article).isEmpty();
     }
 
-    /** Returns the winning phrase of each paragraph, if any. */
-    private List<Optional<Phrase>> deciding(Article article) {
-        int paragraphs = article.paragraphs().size();
-        if (isEmpty()) {
-            return Collections.nCopies(paragraphs, Optional.empty());
+    /** Returns the winning phrase of each paragraph that has one, by paragraph index. */
+    private Map<Integer, Phrase> deciding(Article article) {
+        if (phrases.isEmpty()) {
+            return Map.of();
         }
         TokenizedArticle tokenized = TokenizedArticle.of(article, Tokenizer.standard());
-        List<Optional<Phrase>> found = new ArrayList<>(paragraphs);
-        for (int p = 0; p < paragraphs; p++) {
-            Optional<Phrase> best = Optional.empty();
+        Map<Integer, Phrase> found = new HashMap<>();
+        for (int p = 0; p < article.paragraphs().size(); p++) {
             for (int i = tokenized.first(p); i < tokenized.end(p); i++) {
                 for (Phrase phrase : phrases.getOrDefault(tokenized.tokens().hash(i), List.of())) {
-                    if ((best.isEmpty() || phrase.rank < best.get().rank)
-                            && occursAt(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
-                        best = Optional.of(phrase);
+                    if (occursAt(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
+                        found.merge(p, phrase, (best, next) -> next.rank < best.rank ? next : best);
                     }
                 }
             }
-            found.add(best);
         }
         return found;
     }
