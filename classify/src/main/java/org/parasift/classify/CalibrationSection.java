@@ -16,10 +16,7 @@ final class CalibrationSection {
     static void write(Calibration calibration, ModelWriter to) throws IOException {
         if (calibration instanceof Calibration.PerLabel perLabel) {
             to.writeByte(PER_LABEL);
-            to.writeInt(perLabel.curves().size());
-            for (Calibration.Curve curve : perLabel.curves()) {
-                write(curve, to);
-            }
+            to.writeAll(perLabel.curves(), curve -> write(curve, to));
         } else if (calibration instanceof Calibration.Platt platt) {
             to.writeByte(PLATT);
             to.writeDouble(platt.slope());
@@ -38,14 +35,10 @@ final class CalibrationSection {
 
     static Calibration read(ModelReader from) {
         int kind = from.readChoice(PER_LABEL + 1, "calibration");
-        if (kind != PER_LABEL) {
-            return curve(kind, from);
-        }
-        List<Calibration.Curve> curves = new ArrayList<>();
-        for (int left = from.readCount(1, "curves"); left > 0; left--) {
-            curves.add(curve(from.readChoice(PER_LABEL, "curve"), from));
-        }
-        return new Calibration.PerLabel(curves);
+        return kind == PER_LABEL
+                ? new Calibration.PerLabel(
+                        from.readList(1, "curves", () -> curve(from.readChoice(PER_LABEL, "curve"), from)))
+                : curve(kind, from);
     }
 
     private static Calibration.Curve curve(int kind, ModelReader from) {

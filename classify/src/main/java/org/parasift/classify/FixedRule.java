@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.io.IOException;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -47,18 +46,5 @@ public enum FixedRule {
         Set<FixedRule> more = EnumSet.of(this);
         more.addAll(rules);
         return Collections.unmodifiableSet(more);
-    }
-
-    static void write(Set<FixedRule> rules, ModelWriter to) throws IOException {
-        to.writeTexts(rules.stream().map(FixedRule::name).sorted().toList());
-    }
-
-    /** Reads what {@link #write} wrote; throws {@link IllegalArgumentException} for an unknown rule. */
-    static Set<FixedRule> read(ModelReader from) {
-        Set<FixedRule> rules = Set.of();
-        for (String name : from.readTexts("omitted rules")) {
-            rules = valueOf(name).addedTo(rules);
-        }
-        return rules;
     }
 }

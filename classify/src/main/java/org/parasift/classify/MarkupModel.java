@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -100,14 +99,14 @@ public final class MarkupModel {
      * @throws IOException if writing fails
      */
     public void write(OutputStream out) throws IOException {
-        out.write(ModelContainer.container(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections));
+        ModelContainer.write(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections, out);
     }
 
-    void writeSections(DataOutputStream file) throws IOException {
-        ModelContainer.section("MRK1", file, to -> TreeSection.write(first.nodes(), to));
-        ModelContainer.section("MRK2", file, to -> TreeSection.write(second.nodes(), to));
+    void writeSections(ModelWriter file) throws IOException {
+        file.section("MRK1", to -> TreeSection.write(first.nodes(), to));
+        file.section("MRK2", to -> TreeSection.write(second.nodes(), to));
         ModelContainer.writeOmitted(omitted, file);
-        ModelContainer.section("MANI", file, to -> ModelContainer.writeManifest(manifest, to));
+        file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
     }
 
     /**

@@ -1,11 +1,8 @@
 package org.parasift.classify;
 
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
@@ -27,25 +24,10 @@ final class ModelContainer {
 
     private ModelContainer() {}
 
-    /** Writes the sections of a file. */
-    interface Sections {
-        void write(DataOutputStream out) throws IOException;
-    }
-
     /** Wraps sections in the header and checksum. */
-    static byte[] container(int version, Sections sections) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try {
-            container(version, sections, bytes);
-        } catch (IOException e) {
-            throw new IllegalStateException("writing into memory", e);
-        }
-        return bytes.toByteArray();
-    }
-
-    static void container(int version, Sections sections, OutputStream target) throws IOException {
+    static void write(int version, ModelWriter.Output<ModelWriter> sections, OutputStream target) throws IOException {
         CRC32C sum = new CRC32C();
-        DataOutputStream out = new DataOutputStream(new CheckedOutputStream(target, sum));
+        ModelWriter out = new ModelWriter(new CheckedOutputStream(target, sum));
         out.write(MAGIC);
         out.writeInt(version);
         sections.write(out);
@@ -105,72 +87,42 @@ final class ModelContainer {
         return sections;
     }
 
-    static void writeOmitted(Set<FixedRule> rules, DataOutputStream out) throws IOException {
-        optional("OMIT", out, Optional.of(rules).filter(some -> !some.isEmpty()), FixedRule::write);
-    }
-
-    static Set<FixedRule> readOmitted(Map<String, ModelReader> sections) {
-        return optional(sections, "OMIT", FixedRule::read).orElse(Set.of());
-    }
-
-    static void writeManifest(SortedMap<String, String> manifest, ModelWriter to) throws IOException {
-        to.writeInt(manifest.size());
-        for (Map.Entry<String, String> entry : manifest.entrySet()) {
-            to.writeText(entry.getKey());
-            to.writeText(entry.getValue());
+    /** Writes the section {@code OMIT}, if any rule is omitted. */
+    static void writeOmitted(Set<FixedRule> rules, ModelWriter out) throws IOException {
+        if (!rules.isEmpty()) {
+            out.section(
+                    "OMIT",
+                    to -> to.writeTexts(
+                            rules.stream().map(FixedRule::name).sorted().toList()));
         }
+    }
+
+    /** Reads the section {@code OMIT}; throws {@link IllegalArgumentException} for an unknown rule. */
+    static Set<FixedRule> readOmitted(Map<String, ModelReader> sections) {
+        Set<FixedRule> rules = Set.of();
+        for (String name : optional(sections, "OMIT", from -> from.readTexts("omitted rules"))
+                .orElse(List.of())) {
+            rules = FixedRule.valueOf(name).addedTo(rules);
+        }
+        return rules;
     }
 
     static SortedMap<String, String> readManifest(ModelReader from) {
-        SortedMap<String, String> manifest = new TreeMap<>();
-        int count = from.readCount(8, "manifest");
-        for (int i = 0; i < count; i++) {
-            manifest.put(from.readText("manifest key"), from.readText("manifest value"));
-        }
-        return manifest;
+        return from.readMap(8, "manifest", () -> from.readText("manifest key"), () -> from.readText("manifest value"));
     }
 
-    static <T> Optional<T> optional(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
+    static <T> Optional<T> optional(Map<String, ModelReader> sections, String tag, Function<ModelReader, T> reader) {
         return sections.containsKey(tag) ? Optional.of(all(sections, tag, reader)) : Optional.empty();
     }
 
     /** Reads a section and verifies that no bytes remain. */
-    static <T> T all(Map<String, ModelReader> sections, String tag, Reader<T> reader) {
+    static <T> T all(Map<String, ModelReader> sections, String tag, Function<ModelReader, T> reader) {
         ModelReader from = sections.get(tag);
         if (from == null) {
             throw new ModelFormatException("section " + tag + " is missing");
         }
-        T read = reader.read(from);
+        T read = reader.apply(from);
         from.end("section " + tag);
         return read;
-    }
-
-    interface Reader<T> {
-        T read(ModelReader from);
-    }
-
-    interface Writer {
-        void write(ModelWriter to) throws IOException;
-    }
-
-    interface PartWriter<T> {
-        void write(T part, ModelWriter to) throws IOException;
-    }
-
-    static <T> void optional(String tag, DataOutputStream out, Optional<T> part, PartWriter<T> writer)
-            throws IOException {
-        if (part.isPresent()) {
-            section(tag, out, to -> writer.write(part.get(), to));
-        }
-    }
-
-    static void section(String tag, DataOutputStream out, Writer writer) throws IOException {
-        ChunkedBuffer bytes = new ChunkedBuffer();
-        try (ModelWriter to = new ModelWriter(bytes)) {
-            writer.write(to);
-        }
-        out.write(tag.getBytes(StandardCharsets.US_ASCII));
-        out.writeInt(bytes.size());
-        bytes.writeTo(out);
     }
 }

@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -68,7 +69,7 @@ public final class ModelFile {
      * @throws IOException if writing fails
      */
     public static void write(Model model, OutputStream out) throws IOException {
-        ModelContainer.container(ModelSections.version(model), to -> ModelSections.write(model, to), out);
+        ModelContainer.write(ModelSections.version(model), to -> ModelSections.write(model, to), out);
     }
 
     /**
@@ -103,7 +104,13 @@ public final class ModelFile {
     }
 
     static byte[] bytes(Model model) {
-        return ModelContainer.container(ModelSections.version(model), out -> ModelSections.write(model, out));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try {
+            write(model, bytes);
+        } catch (IOException e) {
+            throw new IllegalStateException("writing into memory", e);
+        }
+        return bytes.toByteArray();
     }
 
     static Model parse(byte[] bytes) {

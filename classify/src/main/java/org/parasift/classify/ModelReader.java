@@ -4,6 +4,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Reads the bytes of a model file. Every size is checked against the remaining bytes before allocation. */
@@ -75,7 +78,7 @@ final class ModelReader {
         return bytes.getDouble();
     }
 
-    /** Reads a count and checks that enough bytes remain for that many items of at minSize {@code minSize} bytes. */
+    /** Reads a count and checks that enough bytes remain for that many items of at least {@code minSize} bytes. */
     int readCount(long minSize, String what) {
         int count = readInt(what);
         need(count, Math.max(1, minSize), what);
@@ -136,8 +139,22 @@ final class ModelReader {
     }
 
     List<String> readTexts(String what) {
-        int count = readCount(4, what);
-        return IntStream.range(0, count).mapToObj(i -> readText(what)).toList();
+        return readList(4, what, () -> readText(what));
+    }
+
+    /** Reads a count, then that many items of at least {@code minSize} bytes. */
+    <T> List<T> readList(long minSize, String what, Supplier<T> item) {
+        return IntStream.range(0, readCount(minSize, what))
+                .mapToObj(i -> item.get())
+                .toList();
+    }
+
+    <K, V> SortedMap<K, V> readMap(long minSize, String what, Supplier<K> key, Supplier<V> value) {
+        SortedMap<K, V> map = new TreeMap<>();
+        for (int left = readCount(minSize, what); left > 0; left--) {
+            map.put(key.get(), value.get());
+        }
+        return map;
     }
 
     /** Reads a byte and checks that it is below {@code choices}. */

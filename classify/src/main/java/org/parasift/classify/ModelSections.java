@@ -2,17 +2,12 @@ package org.parasift.classify;
 
 import static org.parasift.classify.ModelContainer.all;
 import static org.parasift.classify.ModelContainer.optional;
-import static org.parasift.classify.ModelContainer.section;
 
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
@@ -48,71 +43,63 @@ final class ModelSections {
         return model.topicModel().filter(TopicModel::hasExtension);
     }
 
-    static void write(Model model, DataOutputStream out) throws IOException {
-        optional("VECS", out, model.recipe().vectorTable().filter(table -> !table.isBuiltIn()), (table, to) -> {
+    static void write(Model model, ModelWriter out) throws IOException {
+        out.optional("VECS", model.recipe().vectorTable().filter(table -> !table.isBuiltIn()), (table, to) -> {
             byte[] bytes = table.toBytes();
             to.writeInt(bytes.length);
             to.write(bytes);
         });
-        section("RECP", out, to -> to.writeText(model.recipe().toString()));
-        section("LABL", out, to -> to.writeTexts(model.labels()));
+        out.section("RECP", to -> to.writeText(model.recipe().toString()));
+        out.section("LABL", to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
-        optional("IDFS", out, knowledge.idf(), WeightSections::writeIdf);
-        optional("LEXI", out, knowledge.lexicon(), MemorySections::writeLexicon);
-        optional("LINE", out, knowledge.memory(), MemorySections::writeMemory);
-        optional("TEXT", out, knowledge.scorer(), WeightSections::writeTextScores);
+        out.optional("IDFS", knowledge.idf(), WeightSections::writeIdf);
+        out.optional("LEXI", knowledge.lexicon(), MemorySections::writeLexicon);
+        out.optional("LINE", knowledge.memory(), MemorySections::writeMemory);
+        out.optional("TEXT", knowledge.scorer(), WeightSections::writeTextScores);
         if (model.scorer() instanceof LinearWeights weights) {
-            section("LINR", out, to -> {
+            out.section("LINR", to -> {
                 to.writeByte(model.link().ordinal());
                 WeightSections.writeWeights(weights, knowledge.idf(), true, to);
             });
         } else if (model.scorer() instanceof TreeScorer tree) {
-            section("TREE", out, to -> {
+            out.section("TREE", to -> {
                 to.writeByte(model.link().ordinal());
                 TreeSection.write(tree.trees().nodes(), to);
             });
-            optional("RUNS", out, tree.smoothing(), (smoothing, to) -> {
+            out.optional("RUNS", tree.smoothing(), (smoothing, to) -> {
                 to.writeInt(smoothing.output());
                 to.writeDouble(smoothing.step());
             });
-            optional("CTXT", out, tree.second().map(Trees::nodes), TreeSection::write);
+            out.optional("CTXT", tree.second().map(Trees::nodes), TreeSection::write);
         }
-        optional("TOPC", out, model.topicFilter(), TopicFilter::write);
-        optional("TOPV", out, extendedTopic(model), TopicModel::writeExtension);
-        optional("FINE", out, model.fineTuning(), FineTuning::write);
-        optional("LANG", out, model.otherLanguages(), MarkupModel::writeSections);
+        out.optional("TOPC", model.topicFilter(), TopicFilter::write);
+        out.optional("TOPV", extendedTopic(model), TopicModel::writeExtension);
+        out.optional("FINE", model.fineTuning(), FineTuning::write);
+        out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
         ModelContainer.writeOmitted(model.omittedRules(), out);
-        section("CALI", out, to -> CalibrationSection.write(model.calibration(), to));
-        section("POLI", out, to -> {
+        out.section("CALI", to -> CalibrationSection.write(model.calibration(), to));
+        out.section("POLI", to -> {
             to.writeText(model.policy().dropLabel());
             to.writeDouble(model.policy().review());
             to.writeDouble(model.policy().drop());
         });
-        section("MANI", out, to -> ModelContainer.writeManifest(model.manifest(), to));
-        section("NAME", out, to -> {
-            to.writeInt(model.names().size());
-            for (Map.Entry<Long, String> entry : model.names().entrySet()) {
-                to.writeLong(entry.getKey());
-                to.writeText(entry.getValue());
-            }
-        });
-        section("GOLD", out, to -> {
-            to.writeInt(model.selfChecks().size());
-            for (SelfCheck check : model.selfChecks()) {
-                to.writeText(check.text());
-                for (double probability : check.probabilities()) {
-                    to.writeDouble(probability);
-                }
-            }
-        });
+        out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
+        out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
+        out.section(
+                "GOLD",
+                to -> to.writeAll(model.selfChecks(), check -> {
+                    to.writeText(check.text());
+                    for (double probability : check.probabilities()) {
+                        to.writeDouble(probability);
+                    }
+                }));
     }
 
     static Model read(ModelReader in) {
         Map<String, ModelReader> sections = ModelContainer.sections(in, List.of(TAGS));
         try {
-            List<VectorTable> tables = sections.containsKey("VECS")
-                    ? List.of(all(sections, "VECS", ModelSections::readVectors))
-                    : List.of();
+            List<VectorTable> tables = optional(sections, "VECS", ModelSections::readVectors).stream()
+                    .toList();
             FeatureRecipe recipe = FeatureRecipe.parse(all(sections, "RECP", from -> from.readText("recipe")), tables);
             List<String> labels = all(sections, "LABL", from -> from.readTexts("labels"));
             Knowledge knowledge = new Knowledge(
@@ -178,23 +165,13 @@ final class ModelSections {
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {
-        SortedMap<Long, String> names = new TreeMap<>();
-        int count = from.readCount(12, "names");
-        for (int i = 0; i < count; i++) {
-            long key = from.readLongs(1, "name key")[0];
-            names.put(key, from.readText("name"));
-        }
-        return names;
+        return from.readMap(12, "names", () -> from.readLongs(1, "name key")[0], () -> from.readText("name"));
     }
 
     private static List<SelfCheck> readSelfChecks(ModelReader from, int labels) {
-        List<SelfCheck> checks = new ArrayList<>();
-        int count = from.readCount(4 + 8L * labels, "golden texts");
-        for (int i = 0; i < count; i++) {
-            String text = from.readText("golden text");
-            double[] probabilities = from.readDoubles(labels, "golden probabilities");
-            checks.add(new SelfCheck(text, Arrays.stream(probabilities).boxed().toList()));
-        }
-        return checks;
+        return from.readList(
+                4 + 8L * labels,
+                "golden texts",
+                () -> SelfCheck.of(from.readText("golden text"), from.readDoubles(labels, "golden probabilities")));
     }
 }

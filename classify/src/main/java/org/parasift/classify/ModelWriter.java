@@ -4,12 +4,39 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
 
 /** Writes what {@link ModelReader} reads. */
 final class ModelWriter extends DataOutputStream {
+    /** Writes a value, or with a writer as the value, the contents of a file or section. */
+    interface Output<T> {
+        void write(T value) throws IOException;
+    }
+
+    interface PartWriter<T> {
+        void write(T part, ModelWriter to) throws IOException;
+    }
+
     ModelWriter(OutputStream out) {
         super(out);
+    }
+
+    /** Writes a tag, the size of the contents, and the contents. */
+    void section(String tag, Output<ModelWriter> contents) throws IOException {
+        ChunkedBuffer bytes = new ChunkedBuffer();
+        contents.write(new ModelWriter(bytes));
+        writeBytes(tag);
+        writeInt(bytes.size());
+        bytes.writeTo(this);
+    }
+
+    <T> void optional(String tag, Optional<T> part, PartWriter<T> writer) throws IOException {
+        if (part.isPresent()) {
+            section(tag, to -> writer.write(part.get(), to));
+        }
     }
 
     void writeText(String text) throws IOException {
@@ -19,10 +46,22 @@ final class ModelWriter extends DataOutputStream {
     }
 
     void writeTexts(List<String> texts) throws IOException {
-        writeInt(texts.size());
-        for (String text : texts) {
-            writeText(text);
+        writeAll(texts, this::writeText);
+    }
+
+    /** Writes the number of items, then each item. */
+    <T> void writeAll(Collection<T> items, Output<T> output) throws IOException {
+        writeInt(items.size());
+        for (T item : items) {
+            output.write(item);
         }
+    }
+
+    <K, V> void writeMap(SortedMap<K, V> map, Output<K> keys, Output<V> values) throws IOException {
+        writeAll(map.entrySet(), entry -> {
+            keys.write(entry.getKey());
+            values.write(entry.getValue());
+        });
     }
 
     /** Writes a varint: seven bits per byte, low bits first. */

@@ -1,13 +1,14 @@
 package org.parasift.classify;
 
+import java.util.Arrays;
 import java.util.List;
 
 /** A text and its probabilities before rescoring, by label. A model that no longer reproduces them is refused. */
 record SelfCheck(String text, List<Double> probabilities) {
     private static final double TOLERANCE = 1e-6;
 
-    SelfCheck {
-        probabilities = List.copyOf(probabilities);
+    static SelfCheck of(String text, double[] probabilities) {
+        return new SelfCheck(text, Arrays.stream(probabilities).boxed().toList());
     }
 
     /** Throws {@link ModelFormatException} unless the given probabilities equal the stored ones. */

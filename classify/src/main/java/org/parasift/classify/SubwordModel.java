@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import java.io.IOException;
 import java.util.Collections;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -35,20 +34,14 @@ record SubwordModel(SubwordWeights weights, String wordLanguage, SortedMap<Strin
     void write(ModelWriter to) throws IOException {
         weights.write(to);
         to.writeText(wordLanguage);
-        to.writeInt(margins.size());
-        for (Map.Entry<String, Double> entry : margins.entrySet()) {
-            to.writeText(entry.getKey());
-            to.writeDouble(entry.getValue());
-        }
+        to.writeMap(margins, to::writeText, to::writeDouble);
     }
 
     static SubwordModel read(ModelReader from) {
         SubwordWeights weights = SubwordWeights.read(from);
         String wordLanguage = from.readText("topic language");
-        SortedMap<String, Double> margins = new TreeMap<>();
-        for (int left = from.readCount(12, "topic languages"); left > 0; left--) {
-            margins.put(from.readText("topic language"), from.readDouble("language margin"));
-        }
+        SortedMap<String, Double> margins = from.readMap(
+                12, "topic languages", () -> from.readText("topic language"), () -> from.readDouble("language margin"));
         return new SubwordModel(weights, wordLanguage, margins);
     }
 }
