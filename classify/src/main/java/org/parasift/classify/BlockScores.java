@@ -1,12 +1,10 @@
 package org.parasift.classify;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.StoryParts.Part;
-import org.parasift.classify.internal.tree.TreeNodes;
 
 /** The log-odds of spam for each block of a page: the markup model's score, adjusted by the rules for story parts. */
 final class BlockScores {
@@ -21,9 +19,6 @@ final class BlockScores {
 
     /** A page is rescued if the model keeps no block of this length but the headline. */
     private static final int SENTENCE = 60;
-
-    /** First-stage contributions are not rescaled by more than this, as where they nearly cancel. */
-    private static final double MAX_SCALE = 4;
 
     private final MarkupModel model;
     private final MarkupRows rows;
@@ -104,15 +99,14 @@ final class BlockScores {
     /** Returns contributions that add up to the score. */
     List<Reason> reasons(int block, boolean bodyOnly) {
         float[] row = rows.row(block);
-        double[] contributions = new double[row.length];
-        double bias = (isOpen(block) ? model.second() : model.first()).nodes().contributions(row, 0, contributions);
-        List<Reason> reasons = new ArrayList<>();
-        reasons.add(new Reason("bias", 1, bias + spread(row, contributions)));
-        for (int c = 0; c < row.length; c++) {
-            if (contributions[c] != 0) {
-                reasons.add(new Reason(model.second().columns().get(c), row[c], contributions[c]));
-            }
+        Contributions contributions = new Contributions(model.first(), row, 0);
+        if (isOpen(block)) {
+            Contributions behind = contributions;
+            contributions = new Contributions(model.second(), row, 0);
+            // The second stage's own columns start with the first-stage score, absolute and relative.
+            contributions.spread(behind, 2, behind.sum());
         }
+        List<Reason> reasons = contributions.reasons();
         double adjustment = score(block, bodyOnly) - learned[block];
         if (adjustment != 0) {
             String rule = isLeftOut(block, bodyOnly)
@@ -123,30 +117,5 @@ final class BlockScores {
             reasons.add(new Reason("part:" + rule, 1, adjustment));
         }
         return reasons;
-    }
-
-    /** Moves the contribution of the block's first-stage score to the features behind it, and returns the remainder. */
-    private double spread(float[] row, double[] contributions) {
-        double[] behind = new double[row.length];
-        model.first().nodes().contributions(row, 0, behind);
-        // The second stage's own columns start with the first-stage score, absolute and relative.
-        int own = model.first().columns().size();
-        double left = contributions[own] + contributions[own + 1];
-        double sum = 0;
-        for (double contribution : behind) {
-            sum += contribution;
-        }
-        double scale = left / sum;
-        if (!(scale > 0 && scale < MAX_SCALE)) {
-            return 0;
-        }
-        contributions[own] = 0;
-        contributions[own + 1] = 0;
-        for (int c = 0; c < own; c++) {
-            double part = TreeNodes.rounded(behind[c] * scale);
-            contributions[c] += part;
-            left -= part;
-        }
-        return left;
     }
 }

@@ -32,7 +32,10 @@ final class ContextColumns {
 
     private static final int NEAR = 20;
 
-    private static final List<String> NAMES = Stream.of(
+    /** The number of leading columns that hold a paragraph's own first-stage scores. */
+    static final int OWN_SCORES = 4;
+
+    static final List<String> NAMES = Stream.of(
                     "site-spam foreign-prose first own-share mean share size",
                     "before-3 before-2 before-1 after-1 after-2 after-3",
                     "chars-before-1 chars-after-1 chars-before-2 chars-after-2",
@@ -64,15 +67,6 @@ final class ContextColumns {
     private double proseShare;
     private int firstProse;
     private int lastProse;
-
-    /** Returns the indexes of the columns with a paragraph's own first-stage scores, given the first context column. */
-    static int[] ofOwnScore(int from) {
-        return new int[] {from, from + 1, from + 2, from + 3};
-    }
-
-    static List<String> names() {
-        return NAMES;
-    }
 
     /**
      * Opens a text that an extractor has read. Each paragraph has {@code outputsEach} first-stage scores, starting with

@@ -14,7 +14,6 @@ public final class ContextRows {
     public static final String FIRST_FOREIGN_SCORE = "context:foreign-prose";
 
     private final Pipeline pipeline;
-    private final TreeScorer first;
     private final ContextScorer scorer;
     private final Page page = new Page();
     private @Nullable Layout layout;
@@ -30,8 +29,7 @@ public final class ContextRows {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
-        this.first = tree;
-        this.scorer = new ContextScorer(tree.trees().columns(), tree.outputs());
+        this.scorer = tree.state(pipeline.scoring.extractor(), page);
     }
 
     /**
@@ -40,12 +38,12 @@ public final class ContextRows {
      * @param article the article, including any Markdown syntax if the model has layout features
      */
     public void open(Article article) {
-        layout = pipeline.preprocessor.prepare(article) instanceof Layout prepared ? prepared : null;
+        layout = pipeline.generation.hasLayout() ? new Layout(article) : null;
         scorer.reset(layout);
         page.open(
                 layout == null ? article : layout.article(),
                 pipeline.scoring.extractor().tokenizer());
-        scorer.read(pipeline.scoring.extractor(), page, first.trees(), first.smoothing());
+        scorer.read();
     }
 
     /**
@@ -55,7 +53,7 @@ public final class ContextRows {
      * @return the values in the order of {@link Model#secondColumns}, valid until the next call
      */
     public float[] row(int paragraph) {
-        return scorer.row(pipeline.scoring.extractor(), page, group(paragraph));
+        return scorer.row(group(paragraph));
     }
 
     /**

@@ -10,6 +10,7 @@ import org.parasift.classify.internal.text.PlaceColumns;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
+import org.parasift.features.text.Buffers;
 
 /**
  * Scores a text in two stages. The first scores all paragraphs in batches. The second rescores each one from its own
@@ -20,7 +21,7 @@ final class ContextScorer {
     private static final int KEPT = 1024;
 
     /** Subtracted from the first-stage score for unrelated text if the second stage has no such output. */
-    static final double FOREIGN_BAR = 1;
+    private static final double FOREIGN_BAR = 1;
 
     /** The second stage scores boilerplate and text from unrelated articles. */
     static final int MAX_OUTPUTS = 2;
@@ -28,6 +29,12 @@ final class ContextScorer {
     /** With all first-stage scores below this, a paragraph is settled as story text; that holds for a third of all. */
     private static final double SETTLED = -6;
 
+    private final FeatureExtractor extractor;
+    private final Page page;
+    private final Trees trees;
+    private final @Nullable RunSmoothing smoothing;
+    private final @Nullable Trees second;
+    private final boolean readsPlaces;
     private final int columns;
     private final int outputs;
     private final ContextColumns context = new ContextColumns();
@@ -55,19 +62,32 @@ final class ContextScorer {
 
     private double[] secondScores = {};
 
-    ContextScorer(List<String> columns, int outputs) {
-        this.columns = columns.size();
-        this.outputs = outputs;
-        this.layout = LayoutColumns.applyTo(columns) ? new LayoutColumns(columns) : null;
-        this.width = names(columns).size();
-        this.firstScratch = new Trees.Scratch(this.columns, outputs);
+    /** Creates a scorer for the texts that are opened in a page. */
+    ContextScorer(
+            Trees trees,
+            Optional<RunSmoothing> smoothing,
+            Optional<Trees> second,
+            FeatureExtractor extractor,
+            Page page) {
+        this.extractor = extractor;
+        this.page = page;
+        this.trees = trees;
+        this.smoothing = smoothing.orElse(null);
+        this.second = second.orElse(null);
+        this.readsPlaces = second.isPresent() && readsPlaces(second.get());
+        this.columns = trees.columns().size();
+        this.outputs = trees.outputs();
+        boolean legacy = second.isPresent() && !second.get().columns().containsAll(VoiceColumns.NAMES);
+        this.layout = LayoutColumns.applyTo(trees.columns()) ? new LayoutColumns(extractor, legacy) : null;
+        this.width = names(trees.columns()).size();
+        this.firstScratch = new Trees.Scratch(columns, outputs);
         this.secondScratch = new Trees.Scratch(width, MAX_OUTPUTS);
     }
 
     /** Lists the second-stage columns for a model with these first-stage columns. */
     static List<String> names(List<String> columns) {
         List<String> names = new ArrayList<>(columns);
-        names.addAll(ContextColumns.names());
+        names.addAll(ContextColumns.NAMES);
         if (LayoutColumns.applyTo(columns)) {
             names.addAll(LayoutColumns.NAMES);
             names.addAll(PlaceColumns.NAMES);
@@ -85,26 +105,6 @@ final class ContextScorer {
                                 || second.equals(all.subList(0, withoutPlace - VoiceColumns.NAMES.size()))));
     }
 
-    /** Returns whether the text that was scored last is an error, bot-check or region-block page. */
-    boolean isErrorPage() {
-        return layout != null && layout.isErrorPage();
-    }
-
-    /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
-    String storySentence(FeatureExtractor extractor, int paragraph) {
-        return layout == null ? "" : layout.storySentence(extractor, paragraph);
-    }
-
-    /** Returns whether the second stage scores a paragraph. Models with {@link PlaceColumns} skip settled paragraphs, but score articles of one paragraph. */
-    boolean appliesSecond(Trees second, int paragraph) {
-        if (isErrorPage()) {
-            return true;
-        }
-        return readsPlaces(second)
-                ? isArticle && Math.max(first[paragraph * outputs], first[paragraph * outputs + 1]) >= SETTLED
-                : paragraphs > 1;
-    }
-
     /** Returns whether second-stage trees have {@link PlaceColumns}, which come last. */
     static boolean readsPlaces(Trees second) {
         return second.columns()
@@ -112,7 +112,27 @@ final class ContextScorer {
                 .equals(PlaceColumns.NAMES.get(PlaceColumns.NAMES.size() - 1));
     }
 
-    /** Starts another text, which has a layout if it was preprocessed with {@link Preprocessor#LAYOUT}. */
+    /** Returns whether the text that was scored last is an error, bot-check or region-block page. */
+    boolean isErrorPage() {
+        return layout != null && layout.isErrorPage();
+    }
+
+    /** Returns {@link LayoutColumns#storySentence} for a paragraph that was scored. */
+    String storySentence(int paragraph) {
+        return layout == null ? "" : layout.storySentence(paragraph);
+    }
+
+    /** Returns whether the second stage scores a paragraph. Models with {@link PlaceColumns} skip settled paragraphs, but score articles of one paragraph. */
+    private boolean appliesSecond(int paragraph) {
+        if (isErrorPage()) {
+            return true;
+        }
+        return readsPlaces
+                ? isArticle && Math.max(first[paragraph * outputs], first[paragraph * outputs + 1]) >= SETTLED
+                : paragraphs > 1;
+    }
+
+    /** Starts another text, which has a layout if it is an article. */
     void reset(@Nullable Layout next) {
         isArticle = next != null;
         paragraphs = 0;
@@ -124,41 +144,43 @@ final class ContextScorer {
     }
 
     /** Writes a paragraph's scores. */
-    void score(
-            FeatureExtractor extractor,
-            Page page,
-            int paragraph,
-            Trees trees,
-            Optional<RunSmoothing> smoothing,
-            Optional<Trees> second,
-            double[] into) {
-        read(extractor, page, trees, smoothing);
+    void score(int paragraph, double[] into) {
+        read();
         System.arraycopy(first, paragraph * outputs, into, 0, outputs);
-        if (second.isPresent() && appliesSecond(second.get(), paragraph)) {
-            scoreAgain(extractor, page, paragraph, second.get(), into);
+        if (second != null && appliesSecond(paragraph)) {
+            if (!rescored) {
+                scoreSecondStage(second);
+            }
+            int count = second.outputs();
+            into[0] = secondScores[paragraph * count];
+            into[1] = count > 1 ? secondScores[paragraph * count + 1] : into[1] - FOREIGN_BAR;
         }
     }
 
-    private void scoreAgain(FeatureExtractor extractor, Page page, int paragraph, Trees second, double[] into) {
-        int count = second.outputs();
-        if (!rescored) {
-            scoreSecondStage(extractor, page, second);
+    /** Returns the terms that sum exactly to one score of a paragraph that was scored, without {@link RunSmoothing}. */
+    List<Reason> reasons(int paragraph, int output) {
+        if (second != null && appliesSecond(paragraph) && output < second.outputs()) {
+            float[] row = row(paragraph);
+            Contributions behind = new Contributions(trees, row, row[columns + 1] > row[columns] ? 1 : 0);
+            Contributions contributions = new Contributions(second, row, output);
+            contributions.spread(behind, ContextColumns.OWN_SCORES, behind.bias + behind.sum());
+            return contributions.reasons();
         }
-        into[0] = secondScores[paragraph * count];
-        into[1] = count > 1 ? secondScores[paragraph * count + 1] : into[1] - FOREIGN_BAR;
+        float[] row = new float[columns];
+        extractor.fill(page, paragraph, row);
+        Contributions contributions = new Contributions(trees, row, output);
+        contributions.bias -= second != null && appliesSecond(paragraph) && output == 1 ? FOREIGN_BAR : 0;
+        return contributions.reasons();
     }
 
-    private void scoreSecondStage(FeatureExtractor extractor, Page page, Trees second) {
-        if (layout != null) {
-            layout.setLegacy(second.columns().size() < width - PlaceColumns.NAMES.size());
-        }
+    private void scoreSecondStage(Trees second) {
         int each = second.outputs();
         for (int start = 0; start < paragraphs; start += BitSlicedTrees.ROWS) {
             int count = 0;
             for (int p = start; p < Math.min(paragraphs, start + BitSlicedTrees.ROWS); p++) {
-                if (appliesSecond(second, p)) {
+                if (appliesSecond(p)) {
                     batched[count] = p;
-                    batch[count++] = row(extractor, page, p);
+                    batch[count++] = row(p);
                 }
             }
             if (count > 0) {
@@ -172,7 +194,7 @@ final class ContextScorer {
     }
 
     /** Returns a paragraph's second-stage row, valid until the next batch. */
-    float[] row(FeatureExtractor extractor, Page page, int paragraph) {
+    float[] row(int paragraph) {
         if (!described) {
             context.open(page, first, outputs);
             place.open(paragraphs);
@@ -188,14 +210,14 @@ final class ContextScorer {
         context.fill(paragraph, row, columns);
         if (layout != null) {
             int placeFrom = width - PlaceColumns.NAMES.size();
-            layout.fill(extractor, paragraph, row, placeFrom - LayoutColumns.NAMES.size());
+            layout.fill(paragraph, row, placeFrom - LayoutColumns.NAMES.size());
             place.fill(paragraph, row, placeFrom);
         }
         return row;
     }
 
     /** Computes the first-stage scores of all paragraphs, once per text. */
-    void read(FeatureExtractor extractor, Page page, Trees trees, Optional<RunSmoothing> smoothing) {
+    void read() {
         if (paragraphs > 0) {
             return;
         }
@@ -213,8 +235,8 @@ final class ContextScorer {
             trees.score(batch, count, firstScratch);
             System.arraycopy(firstScratch.scores, 0, first, start * outputs, count * outputs);
         }
-        if (smoothing.isPresent()) {
-            smooth(smoothing.get());
+        if (smoothing != null) {
+            smooth(smoothing);
         }
         if (layout != null) {
             layout.open(first, outputs);
@@ -232,12 +254,9 @@ final class ContextScorer {
     }
 
     private void makeRoom() {
-        if (gains.length < paragraphs) {
-            int room = Math.max(paragraphs, 2 * gains.length);
-            first = new double[room * outputs];
-            secondScores = new double[room * MAX_OUTPUTS];
-            gains = new double[room];
-        }
+        first = Buffers.fit(first, paragraphs * outputs);
+        secondScores = Buffers.fit(secondScores, paragraphs * MAX_OUTPUTS);
+        gains = Buffers.fit(gains, paragraphs);
         int old = rows.length;
         int needed = Math.min(KEPT, paragraphs);
         if (old < needed) {

@@ -1,18 +1,13 @@
 package org.parasift.classify;
 
-import static org.parasift.classify.DecisionRule.DISPUTED_BLOCK;
-import static org.parasift.classify.DecisionRule.OFF_TOPIC;
-import static org.parasift.classify.DecisionRule.SINGLE_LINE;
-import static org.parasift.classify.DecisionRule.THRESHOLDS;
-import static org.parasift.classify.DecisionRule.UNCERTAIN_TOPIC;
-import static org.parasift.classify.DecisionRule.UNKNOWN_LANGUAGE;
-import static org.parasift.classify.DecisionRule.UNKNOWN_WORDS;
-
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.text.Article;
 
 /** Lists the stages of each kind of model. A stored model must keep its predictions, so add a generation to change a stage. */
 enum Generation {
@@ -38,12 +33,18 @@ enum Generation {
         return trees.second().isPresent() ? NEWS_2 : NEWS_1;
     }
 
-    Preprocessor preprocessor() {
+    /** Returns whether the model has {@link LayoutColumns}. */
+    boolean hasLayout() {
+        return this == NEWS_3 || this == NEWS_4;
+    }
+
+    /** Converts an article to the form that the model was trained on, or returns null if it is scored as it is. */
+    @Nullable
+    Layout prepare(Article article) {
         return switch (this) {
-            case GENERAL -> Preprocessor.NONE;
-            case NEWS_1 -> LegacyStages.WRAPPED_LINES;
-            case NEWS_2 -> LegacyStages.MARKDOWN;
-            case NEWS_3, NEWS_4 -> Preprocessor.LAYOUT;
+            case GENERAL -> null;
+            case NEWS_1, NEWS_2 -> LegacyStages.prepare(article, this == NEWS_2);
+            case NEWS_3, NEWS_4 -> new Layout(article);
         };
     }
 
@@ -63,28 +64,20 @@ enum Generation {
     }
 
     /** Creates the rescorers of a news model for one thread. */
-    List<Rescorer> rescorers(Scoring scoring, LanguageCheck language) {
-        return switch (this) {
-            case GENERAL -> List.of();
-            case NEWS_1, NEWS_2 ->
-                List.of(
-                        new LanguageRescorer(language, this != NEWS_4),
-                        new LongParagraphRescorer(scoring, Preprocessor.NONE));
-            case NEWS_3, NEWS_4 ->
-                List.of(
-                        new LanguageRescorer(language, this != NEWS_4),
-                        Rescorer.ERROR_PAGE,
-                        new StorySentenceRescorer(scoring),
-                        new LongParagraphRescorer(scoring, preprocessor()));
-        };
-    }
-
-    List<DecisionRule> rules() {
-        return switch (this) {
-            case GENERAL -> List.of(THRESHOLDS, UNKNOWN_WORDS, DISPUTED_BLOCK);
-            case NEWS_1, NEWS_2 -> List.of(THRESHOLDS, UNKNOWN_LANGUAGE, OFF_TOPIC, UNCERTAIN_TOPIC, DISPUTED_BLOCK);
-            case NEWS_3, NEWS_4 ->
-                List.of(THRESHOLDS, UNKNOWN_LANGUAGE, OFF_TOPIC, SINGLE_LINE, UNCERTAIN_TOPIC, DISPUTED_BLOCK);
-        };
+    List<Rescorer> rescorers(Scoring scoring, LanguageCheck language, Set<FixedRule> omitted) {
+        List<Rescorer> rescorers = new ArrayList<>();
+        if (!omitted.contains(FixedRule.FOREIGN_PARAGRAPH)) {
+            rescorers.add(new LanguageRescorer(language, this != NEWS_4));
+        }
+        if (hasLayout()) {
+            rescorers.add(Rescorer.ERROR_PAGE);
+        }
+        if (hasLayout() && !omitted.contains(FixedRule.STORY_SENTENCE)) {
+            rescorers.add(new StorySentenceRescorer(scoring));
+        }
+        if (!omitted.contains(FixedRule.LONG_PARAGRAPH)) {
+            rescorers.add(new LongParagraphRescorer(scoring, hasLayout()));
+        }
+        return rescorers;
     }
 }

@@ -2,8 +2,8 @@ package org.parasift.classify;
 
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
-import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokens;
 
@@ -16,18 +16,13 @@ final class LanguageRescorer implements Rescorer {
     private final Tokens tokens = new Tokens();
 
     private final boolean overridesTopic;
-    private @Nullable PreparedArticle measured;
+    private @Nullable Layout measured;
     private boolean largelyForeign;
 
     /** Unless {@code overridesTopic}, a quotation is dropped along with its off-topic article. */
     LanguageRescorer(LanguageCheck language, boolean overridesTopic) {
         this.overridesTopic = overridesTopic;
         this.language = language;
-    }
-
-    @Override
-    public FixedRule rule() {
-        return FixedRule.FOREIGN_PARAGRAPH;
     }
 
     @Override

@@ -63,6 +63,7 @@ final class LayoutColumns {
 
     private static final float NONE = SentenceScores.NONE;
 
+    private final boolean legacy;
     private final int[] scoreColumns;
     private final SentenceScores sentences;
     private final UnseparatedSentences unseparated;
@@ -81,7 +82,6 @@ final class LayoutColumns {
     private int size;
     private int headline;
     private boolean errorPage;
-    private boolean legacy;
 
     private static final class Line {
         final float[] scores = new float[SCORES.size()];
@@ -102,10 +102,12 @@ final class LayoutColumns {
         boolean searched;
     }
 
-    LayoutColumns(List<String> columns) {
-        scoreColumns = SCORES.stream().mapToInt(columns::indexOf).toArray();
+    /** Creates the columns; {@code legacy} selects the sentence handling of stored models that predate {@link VoiceColumns}. */
+    LayoutColumns(FeatureExtractor extractor, boolean legacy) {
+        this.legacy = legacy;
+        scoreColumns = SCORES.stream().mapToInt(extractor.columns()::indexOf).toArray();
         SentenceScorer scorer =
-                new SentenceScorer(scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE], columns.size());
+                new SentenceScorer(extractor, scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE]);
         sentences = new SentenceScores(scorer);
         unseparated = new UnseparatedSentences(scorer);
     }
@@ -131,11 +133,6 @@ final class LayoutColumns {
                 lines[p] = new Line();
             }
         }
-    }
-
-    /** Selects the sentence handling of stored models that predate {@link VoiceColumns}. */
-    void setLegacy(boolean isLegacy) {
-        legacy = isLegacy;
     }
 
     /** Records the text scores in a paragraph's first-stage row. */
@@ -214,7 +211,7 @@ final class LayoutColumns {
     }
 
     /** Writes a paragraph's values, in the order of {@link #NAMES}. */
-    void fill(FeatureExtractor extractor, int p, float[] into, int from) {
+    void fill(int p, float[] into, int from) {
         Arrays.fill(into, from, from + NAMES.size(), 0);
         if (layout == null) {
             return;
@@ -230,7 +227,7 @@ final class LayoutColumns {
         into[at++] = line.isCommentMarker ? 1 : 0;
         into[at++] = line.copies[0];
         into[at++] = line.copiesBefore;
-        sentences.open(extractor, line.text, textStart, line.first > CLEARLY_STORY, into);
+        sentences.open(line.text, textStart, line.first > CLEARLY_STORY, into);
         at = sentences.fill(into, at);
         if (legacy) {
             line.storySentence = sentences.legacyStorySentence();
@@ -268,14 +265,14 @@ final class LayoutColumns {
     }
 
     /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
-    String storySentence(FeatureExtractor extractor, int p) {
+    String storySentence(int p) {
         if (p >= size) {
             return "";
         }
         Line line = lines[p];
         if (line.storySentence.isEmpty() && !line.searched) {
             line.searched = true;
-            line.storySentence = unseparated.find(extractor, line.text);
+            line.storySentence = unseparated.find(line.text);
         }
         return line.storySentence;
     }

@@ -28,18 +28,16 @@ final class LinearWeights implements Scorer {
     /** The copy of the weights inside the table, or null if there is none. */
     private final @Nullable InlineWeights inline;
 
-    /** Takes one bias per column, distinct keys in ascending unsigned order, and row-major weights. */
-    LinearWeights(double[] bias, long[] keys, float[] weights, Quantization quantization) {
-        this(bias, keys, weights, InlineWeights.bytes(weights, quantization), quantization);
-    }
-
-    /** Also takes the quantized weights, before scaling, or null if they are not available. */
+    /**
+     * Takes one bias per column, distinct keys in ascending unsigned order, and row-major weights after a row of zeros.
+     *
+     * @param bytes the quantized weights before scaling, without that row, or null if they are not available
+     */
     LinearWeights(double[] bias, long[] keys, float[] weights, byte @Nullable [] bytes, Quantization quantization) {
-        requireValid(bias, keys, weights, 0);
+        requireValid(bias, keys, weights);
         this.bias = bias.clone();
         this.keys = keys;
-        this.weights = new float[weights.length + bias.length];
-        System.arraycopy(weights, 0, this.weights, bias.length, weights.length);
+        this.weights = weights;
         this.quantization = quantization;
         if (bytes != null && InlineWeights.fits(quantization)) {
             this.inline = new InlineWeights(quantization);
@@ -50,17 +48,6 @@ final class LinearWeights implements Scorer {
         }
     }
 
-    /** Takes ownership of weights that already start with the row of zeros. */
-    private LinearWeights(double[] bias, long[] keys, float[] padded) {
-        requireValid(bias, keys, padded, 1);
-        this.bias = bias.clone();
-        this.keys = keys;
-        this.weights = padded;
-        this.quantization = Quantization.NONE;
-        this.inline = null;
-        this.table = KeyTable.of(keys);
-    }
-
     private LinearWeights(LinearWeights same, KeyTable table) {
         this.bias = same.bias;
         this.keys = same.keys;
@@ -68,6 +55,13 @@ final class LinearWeights implements Scorer {
         this.quantization = same.quantization;
         this.inline = null;
         this.table = table;
+    }
+
+    /** Creates a model from distinct keys in ascending unsigned order and row-major weights with one column per bias. */
+    static LinearWeights of(double[] bias, long[] keys, float[] weights, Quantization quantization) {
+        float[] padded = new float[bias.length + weights.length];
+        System.arraycopy(weights, 0, padded, bias.length, weights.length);
+        return new LinearWeights(bias, keys, padded, InlineWeights.bytes(weights, quantization), quantization);
     }
 
     /** Creates a model from distinct keys in any order and row-major weights with one column per bias. */
@@ -93,7 +87,7 @@ final class LinearWeights implements Scorer {
                 padded[(i + 1) * columns + c] = (float) weights.applyAsDouble(row * columns + c);
             }
         }
-        return new LinearWeights(bias, sortedKeys, padded);
+        return new LinearWeights(bias, sortedKeys, padded, null, Quantization.NONE);
     }
 
     /** Returns a copy that uses the idf's table if it has the same keys, so that one lookup serves both. */
@@ -252,8 +246,8 @@ final class LinearWeights implements Scorer {
         into[column + 3] = d;
     }
 
-    private static void requireValid(double[] bias, long[] keys, float[] weights, int zeroRows) {
-        if (bias.length == 0 || weights.length != ((long) keys.length + zeroRows) * bias.length) {
+    private static void requireValid(double[] bias, long[] keys, float[] weights) {
+        if (bias.length == 0 || weights.length != ((long) keys.length + 1) * bias.length) {
             throw new IllegalArgumentException(
                     weights.length + " weights for " + keys.length + " rows of " + bias.length + " columns");
         }

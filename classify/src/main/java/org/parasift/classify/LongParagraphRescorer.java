@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.text.PreparedArticle;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -25,16 +25,11 @@ final class LongParagraphRescorer implements Rescorer {
     private static final double STORY = 0.1;
 
     private final ParagraphPredictor predictor;
-    private final Preprocessor preprocessor;
+    private final boolean withLayout;
 
-    LongParagraphRescorer(Scoring scoring, Preprocessor preprocessor) {
+    LongParagraphRescorer(Scoring scoring, boolean withLayout) {
         this.predictor = new ParagraphPredictor(scoring);
-        this.preprocessor = preprocessor;
-    }
-
-    @Override
-    public FixedRule rule() {
-        return FixedRule.LONG_PARAGRAPH;
+        this.withLayout = withLayout;
     }
 
     @Override
@@ -61,7 +56,7 @@ final class LongParagraphRescorer implements Rescorer {
     /** Scores the sentences as an article, and stops at the one whose spam probability is the tenth percentile by characters. */
     private void predictDecidingSentence(String paragraph) {
         Article sentences = Article.of("", split(paragraph));
-        PreparedArticle prepared = preprocessor.prepare(sentences);
+        Layout prepared = withLayout ? new Layout(sentences) : null;
         predictor.open(sentences, prepared);
         Article article = prepared == null ? sentences : prepared.article();
         int count = article.paragraphs().size();

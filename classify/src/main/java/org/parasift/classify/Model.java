@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -419,8 +418,7 @@ public final class Model {
     public Model withGolden(List<String> texts) {
         Session session = new Session(pipeline);
         List<SelfCheck> checks = texts.stream()
-                .map(text -> new SelfCheck(
-                        text, Arrays.stream(session.scoreOnly(text)).boxed().toList()))
+                .map(text -> SelfCheck.of(text, session.scoreOnly(text)))
                 .toList();
         return with(new ModelMetadata(calibration(), policy(), manifest(), names(), checks));
     }

@@ -25,12 +25,7 @@ record ModelParts(
         @Nullable MarkupModel otherLanguages,
         Set<FixedRule> omitted) {
     ModelParts {
-        if (otherLanguages != null
-                && !(LayoutColumns.applyTo(
-                                scorer instanceof TreeScorer trees
-                                        ? trees.trees().columns()
-                                        : List.of())
-                        && link == Link.EITHER)) {
+        if (otherLanguages != null && !Generation.of(link, scorer).hasLayout()) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
         }

@@ -122,12 +122,12 @@ final class PagePredictions implements Predictions {
         double own = scores.score(block, bodyOnly);
         double spam = Link.logistic(Math.max(own, topicScore));
         ParagraphResult result = new ParagraphResult(LABELS);
-        result.set(spam > 0.5 ? 1 : 0, new double[] {1 - spam, spam});
+        result.setSpam(spam);
         result.fromMarkup = true;
         result.dropProbability = spam;
         result.ownDropProbability = topicScore > own ? Link.logistic(own) : spam;
         result.uncertainTopic = uncertainTopic;
-        return text.pipeline().decide(result).toVerdict(paragraph);
+        return text.pipeline().decision.apply(result).toVerdict(paragraph);
     }
 
     private boolean isByText(int block) {

@@ -56,16 +56,11 @@ public final class ParagraphClassifier {
      * @return the shared classifier
      * @throws ModelFormatException if the jar was built without a model
      */
-    public static ParagraphClassifier builtIn() {
-        synchronized (ParagraphClassifier.class) {
-            ParagraphClassifier classifier = builtIn;
-            if (classifier == null) {
-                classifier =
-                        of(BuiltIn.<Model>read("news.psm", ModelFile::read)).withMarkup(MarkupModel::builtIn);
-                builtIn = classifier;
-            }
-            return classifier;
+    public static synchronized ParagraphClassifier builtIn() {
+        if (builtIn == null) {
+            builtIn = of(BuiltIn.<Model>read("news.psm", ModelFile::read)).withMarkup(MarkupModel::builtIn);
         }
+        return builtIn;
     }
 
     /**

@@ -2,9 +2,9 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Article;
 
 /**
@@ -21,18 +21,20 @@ final class ParagraphPredictor {
     private final Scoring scoring;
     private final ScoreAdjustment[] adjustments;
     private final ScoredParagraph paragraph;
+    private final @Nullable ContextScorer trees;
     private final Scorer.Scratch scratch;
     private final double[] probabilities;
+    private final double[] buffer = new double[2];
     private double topicScore = NO_TOPIC_SCORE;
 
     ParagraphPredictor(Scoring scoring) {
         this.scoring = scoring;
         this.adjustments = scoring.adjustments().toArray(ScoreAdjustment[]::new);
         this.paragraph = new ScoredParagraph(scoring.extractor(), scoring.outputs());
-        this.scratch = new Scorer.Scratch(
-                paragraph.features,
-                new ContextScorer(
-                        scoring.extractor().columns(), scoring.scorer().outputs()));
+        this.trees = scoring.scorer() instanceof TreeScorer scorer
+                ? scorer.state(paragraph.extractor, paragraph.page)
+                : null;
+        this.scratch = new Scorer.Scratch(paragraph.features, trees);
         this.probabilities = new double[scoring.labels().size()];
     }
 
@@ -53,7 +55,7 @@ final class ParagraphPredictor {
     }
 
     /** Opens an article, in its prepared form if it has one. */
-    void open(Article article, @Nullable PreparedArticle prepared) {
+    void open(Article article, @Nullable Layout prepared) {
         Article scored = prepared == null ? article : prepared.article();
         reset(prepared, scored.text().length());
         paragraph.page.open(scored, paragraph.extractor.tokenizer());
@@ -71,10 +73,12 @@ final class ParagraphPredictor {
         paragraph.page.open(text, from, to, paragraph.extractor.tokenizer());
     }
 
-    private void reset(@Nullable PreparedArticle prepared, int length) {
+    private void reset(@Nullable Layout prepared, int length) {
         paragraph.textLength = length;
         paragraph.prepared = prepared;
-        scratch.trees().reset(prepared instanceof Layout layout ? layout : null);
+        if (trees != null) {
+            trees.reset(prepared);
+        }
     }
 
     /** Computes the scores and probabilities of a paragraph, and returns the index of its most probable label. */
@@ -113,9 +117,9 @@ final class ParagraphPredictor {
         return paragraph;
     }
 
-    /** Returns the state of tree scoring for the open text. */
+    /** Returns the state of tree scoring for the open text; requires a tree model. */
     ContextScorer trees() {
-        return scratch.trees();
+        return Objects.requireNonNull(trees);
     }
 
     /** Returns the probabilities of the last paragraph, by label. */
@@ -133,8 +137,8 @@ final class ParagraphPredictor {
         return greatest;
     }
 
-    /** Returns the spam probability of the last paragraph without its topic score, using {@code buffer} for two values. */
-    double probabilityWithoutTopic(double[] buffer) {
+    /** Returns the spam probability of the last paragraph without its topic score. */
+    double probabilityWithoutTopic() {
         buffer[1] = Link.logistic(FineTuning.spamScore(paragraph.scores));
         buffer[0] = 1 - buffer[1];
         scoring.calibration().apply(buffer);

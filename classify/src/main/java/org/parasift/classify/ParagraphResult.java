@@ -47,6 +47,13 @@ final class ParagraphResult {
         System.arraycopy(newProbabilities, 0, probabilities, 0, probabilities.length);
     }
 
+    /** Sets the label and probabilities of a news model from its probability of spam. */
+    void setSpam(double spam) {
+        label = spam > 0.5 ? 1 : 0;
+        probabilities[0] = 1 - spam;
+        probabilities[1] = spam;
+    }
+
     /** Records that a news model cannot classify the paragraph's language. */
     void setUnknownLanguage() {
         label = 0;

@@ -13,7 +13,6 @@ import org.parasift.features.FeatureFamily;
  */
 final class Pipeline {
     final Generation generation;
-    final Preprocessor preprocessor;
     final Scoring scoring;
 
     /** Null unless the model is a news model. */
@@ -31,7 +30,7 @@ final class Pipeline {
     /** Whether predictions depend on the article's site. */
     final boolean usesSite;
 
-    private final DecisionRule[] rules;
+    final DecisionRule decision;
 
     /** Assembles the stages, and throws {@link IllegalArgumentException} if the parts do not match. */
     Pipeline(ModelParts parts, ModelMetadata metadata) {
@@ -45,7 +44,6 @@ final class Pipeline {
         }
         RecurringLines recurring = recurringLines(parts);
         generation = Generation.of(parts.link(), parts.scorer());
-        preprocessor = generation.preprocessor();
         topic = parts.topic();
         otherLanguages = parts.otherLanguages();
         omitted = parts.omitted();
@@ -64,18 +62,14 @@ final class Pipeline {
                 : new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon());
         policy = metadata.policy();
         usesSite = recurring != null;
-        rules = generation.rules().stream()
-                .filter(rule -> rule != DecisionRule.SINGLE_LINE || !omitted.contains(FixedRule.SINGLE_LINE))
-                .toArray(DecisionRule[]::new);
+        decision = new DecisionRule(policy, generation.hasLayout() && !omitted.contains(FixedRule.SINGLE_LINE));
     }
 
     /** Creates the rescorers for one thread. */
     Rescorer[] rescorers() {
         return language == null
                 ? new Rescorer[0]
-                : generation.rescorers(scoring, language).stream()
-                        .filter(rescorer -> rescorer.rule() == null || !omitted.contains(rescorer.rule()))
-                        .toArray(Rescorer[]::new);
+                : generation.rescorers(scoring, language, omitted).toArray(Rescorer[]::new);
     }
 
     private static @Nullable RecurringLines recurringLines(ModelParts parts) {
@@ -88,13 +82,5 @@ final class Pipeline {
     /** Returns whether the model drops off-topic articles. */
     boolean filtersTopic() {
         return generation != Generation.GENERAL && scoring.outputs() > ScoredParagraph.TOPIC;
-    }
-
-    /** Applies the decision rules to a scored paragraph of a text or web page. */
-    ParagraphResult decide(ParagraphResult result) {
-        for (DecisionRule rule : rules) {
-            rule.apply(result, policy);
-        }
-        return result;
     }
 }

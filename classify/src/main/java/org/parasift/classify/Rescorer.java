@@ -21,9 +21,4 @@ interface Rescorer {
      */
     @Nullable
     ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result);
-
-    /** Returns the rule by which a model can switch this rescorer off, if any. */
-    default @Nullable FixedRule rule() {
-        return null;
-    }
 }

@@ -1,8 +1,8 @@
 package org.parasift.classify;
 
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
-import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.LineMemory;
@@ -20,7 +20,7 @@ final class ScoredParagraph {
 
     /** The origin of the open text; null if it was not preprocessed. */
     @Nullable
-    PreparedArticle prepared;
+    Layout prepared;
 
     /** The paragraph's index in {@link #page}. */
     int index;

@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
@@ -15,6 +16,6 @@ interface Scorer {
     /** Returns the terms that sum exactly to one score, in order and without {@link RunSmoothing}. */
     List<Reason> reasons(FeatureExtractor extractor, Page page, int paragraph, Scratch scratch, int output);
 
-    /** Holds the buffers of one thread. */
-    record Scratch(FeatureVector vector, ContextScorer trees) {}
+    /** Holds the buffers of one thread; {@code trees} is null for a linear model. */
+    record Scratch(FeatureVector vector, @Nullable ContextScorer trees) {}
 }

@@ -8,6 +8,7 @@ final class SentenceScorer {
     /** The score of an unmistakable prompt such as "Subscribe now." */
     static final float PROMPT = 4;
 
+    private final FeatureExtractor extractor;
     private final int spamColumn;
     private final int pageColumn;
     private final int noticeColumn;
@@ -35,15 +36,16 @@ final class SentenceScorer {
         }
     }
 
-    /** Takes the positions of the three scores among {@code columns} first-stage columns. */
-    SentenceScorer(int spamColumn, int pageColumn, int noticeColumn, int columns) {
+    /** Takes the positions of the three scores among the extractor's columns. */
+    SentenceScorer(FeatureExtractor extractor, int spamColumn, int pageColumn, int noticeColumn) {
+        this.extractor = extractor;
         this.spamColumn = spamColumn;
         this.pageColumn = pageColumn;
         this.noticeColumn = noticeColumn;
-        this.row = new float[columns];
+        this.row = new float[extractor.columns().size()];
     }
 
-    Scores score(FeatureExtractor extractor, String text) {
+    Scores score(String text) {
         sentence.open(text, extractor.tokenizer());
         extractor.fillTextScores(sentence, 0, row);
         return read(row);

@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import org.parasift.classify.SentenceScorer.Scores;
 import org.parasift.classify.internal.text.SentenceEnds;
-import org.parasift.features.FeatureExtractor;
 
 /** Scores each sentence of a paragraph, so that attached boilerplate does not hide a story sentence. Not thread-safe. */
 final class SentenceScores {
@@ -36,7 +35,7 @@ final class SentenceScores {
      * Scores a paragraph's sentences, or all of it as one unless {@code split}. The text starts at {@code textStart},
      * after any timestamp, and {@code row} starts with the paragraph's first-stage values.
      */
-    void open(FeatureExtractor extractor, String paragraph, int textStart, boolean split, float[] row) {
+    void open(String paragraph, int textStart, boolean split, float[] row) {
         text = paragraph;
         start = textStart;
         count = 0;
@@ -48,8 +47,7 @@ final class SentenceScores {
         int from = start;
         while (from < text.length() && count < MAX_SENTENCES) {
             int end = split ? SentenceEnds.next(text, from) : text.length();
-            Scores scores =
-                    end - from < text.length() ? scorer.score(extractor, text.substring(from, end)) : scorer.read(row);
+            Scores scores = end - from < text.length() ? scorer.score(text.substring(from, end)) : scorer.read(row);
             if (count++ == 0) {
                 first = scores;
                 firstLength = end - from;

@@ -6,7 +6,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.markup.TextPage;
 import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.text.PreparedArticle;
 import org.parasift.text.Article;
 import org.parasift.token.Tokens;
 
@@ -22,7 +21,6 @@ public final class Session {
     private final ParagraphResult result;
     private final int dropLabel;
     private final Tokens tokens = new Tokens();
-    private final double[] buffer = new double[2];
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
     private @Nullable Article article;
@@ -78,7 +76,7 @@ public final class Session {
      */
     public void open(Article article) {
         this.article = null;
-        predictor.open(article, pipeline.preprocessor.prepare(article));
+        predictor.open(article, pipeline.generation.prepare(article));
         opened(article);
     }
 
@@ -109,8 +107,8 @@ public final class Session {
         article = opened;
         unknownLanguage =
                 pipeline.language != null && pipeline.language.isUnknown(text.page.chars(), 0, text.textLength, tokens);
-        neutral = unknownLanguage && opened != null && text.prepared instanceof Layout layout
-                ? neutralScores(opened, layout)
+        neutral = unknownLanguage && opened != null && text.prepared != null
+                ? neutralScores(opened, text.prepared)
                 : null;
         if (topic != null) {
             topic.reset(settings.title(), !unknownLanguage);
@@ -143,12 +141,10 @@ public final class Session {
         Objects.checkIndex(paragraph, paragraphs());
         source = predictor;
         overridden = Double.NaN;
-        PreparedArticle prepared = predictor.paragraph().prepared;
+        Layout prepared = predictor.paragraph().prepared;
         if (neutral != null && prepared != null) {
             neutralBlock = prepared.paragraphOf(paragraph);
-            buffer[1] = Link.logistic(neutral.score(neutralBlock, false));
-            buffer[0] = 1 - buffer[1];
-            result.set(buffer[1] > 0.5 ? 1 : 0, buffer);
+            result.setSpam(Link.logistic(neutral.score(neutralBlock, false)));
             result.basis = Basis.LANGUAGE_NEUTRAL;
             return applyTopic();
         }
@@ -172,9 +168,7 @@ public final class Session {
         double spam = topic != null && filtersTopic() ? Link.logistic(topic.score()) : 0;
         if (spam > Math.max(0.5, result.probabilities[1])) {
             overridden = result.probabilities[1];
-            buffer[0] = 1 - spam;
-            buffer[1] = spam;
-            result.set(1, buffer);
+            result.setSpam(spam);
             result.basis = result.basis == Basis.UNKNOWN_LANGUAGE ? Basis.SUBJECT : result.basis;
         }
         return result.label;
@@ -214,7 +208,7 @@ public final class Session {
                 && filtersTopic()
                 && source.greatestOutput() == ScoredParagraph.TOPIC;
         result.dropProbability = dropLabel < 0 ? Double.NaN : result.probabilities[dropLabel];
-        result.ownDropProbability = byTopic ? source.probabilityWithoutTopic(buffer) : result.dropProbability;
+        result.ownDropProbability = byTopic ? source.probabilityWithoutTopic() : result.dropProbability;
         if (!Double.isNaN(overridden)) {
             result.ownDropProbability = overridden;
         }
@@ -222,7 +216,7 @@ public final class Session {
         result.knowsFeatures = source.knowsFeatures();
         result.singleLine = paragraphs() == 1;
         result.uncertainTopic = isTopicUncertain();
-        return pipeline.decide(result);
+        return pipeline.decision.apply(result);
     }
 
     /** Explains the paragraph that was classified last. */

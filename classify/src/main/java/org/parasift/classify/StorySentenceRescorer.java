@@ -20,16 +20,11 @@ final class StorySentenceRescorer implements Rescorer {
     }
 
     @Override
-    public FixedRule rule() {
-        return FixedRule.STORY_SENTENCE;
-    }
-
-    @Override
     @SuppressWarnings("ReferenceEquality") // a cache check
     public @Nullable ParagraphPredictor rescore(ParagraphPredictor whole, ParagraphResult result) {
         int index = whole.paragraph().index;
-        if (!(whole.paragraph().prepared instanceof Layout layout)
-                || storySentence(whole).isEmpty()) {
+        Layout layout = whole.paragraph().prepared;
+        if (layout == null || storySentence(whole).isEmpty()) {
             return null;
         }
         if (source != layout) {
@@ -61,6 +56,6 @@ final class StorySentenceRescorer implements Rescorer {
     /** Returns the story sentence of the last paragraph if that scored as boilerplate, or else an empty string. */
     private static String storySentence(ParagraphPredictor whole) {
         ScoredParagraph paragraph = whole.paragraph();
-        return paragraph.scores[0] > 0 ? whole.trees().storySentence(paragraph.extractor, paragraph.index) : "";
+        return paragraph.scores[0] > 0 ? whole.trees().storySentence(paragraph.index) : "";
     }
 }

@@ -15,7 +15,6 @@ import org.parasift.features.ArticleWords;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
-import org.parasift.token.Token;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -125,13 +124,9 @@ final class TopicScorer {
 
     /** Returns the folded words of a text. In Chinese and Japanese, these are the subwords. */
     private List<String> words(String text) {
-        List<String> found = new ArrayList<>();
-        for (Token token : Tokenizer.standard().tokenize(text)) {
-            found.add(token.text());
-        }
-        if (second != null) {
-            found.addAll(0, second.weights().vocabulary().words(text));
-        }
+        List<String> found = new ArrayList<>(
+                second == null ? List.of() : second.weights().vocabulary().words(text));
+        Tokenizer.standard().tokenize(text).forEach(token -> found.add(token.text()));
         return found;
     }
 

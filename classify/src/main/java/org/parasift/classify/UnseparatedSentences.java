@@ -4,7 +4,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.parasift.classify.SentenceScorer.Scores;
 import org.parasift.classify.internal.text.SentenceEnds;
-import org.parasift.features.FeatureExtractor;
 
 /**
  * Finds a story sentence that is joined to boilerplate without punctuation, as in "Share this article The talks failed." Not
@@ -37,7 +36,7 @@ final class UnseparatedSentences {
      *
      * @return the sentence whose scores differ most from those of the attached text, or an empty string
      */
-    String find(FeatureExtractor extractor, String text) {
+    String find(String text) {
         String best = "";
         if (text.length() < SHORTEST
                 || !(SentenceEnds.isTerminated(text, text.length())
@@ -52,10 +51,8 @@ final class UnseparatedSentences {
                 String before = text.substring(0, cut).strip();
                 String after = text.substring(cut, SentenceEnds.next(text, cut));
                 boolean isFirst = firstEnd > cut;
-                float forward = contrast(extractor, after, true, before);
-                float backward = isFirst && !LABELLED.matcher(before).find()
-                        ? contrast(extractor, before + ".", false, after)
-                        : 0;
+                float forward = contrast(after, true, before);
+                float backward = isFirst && !LABELLED.matcher(before).find() ? contrast(before + ".", false, after) : 0;
                 if (Math.max(forward, backward) > widest) {
                     widest = Math.max(forward, backward);
                     best = forward >= backward ? after : before + ".";
@@ -70,19 +67,19 @@ final class UnseparatedSentences {
      *
      * @param complete false if the candidate's period was added
      */
-    private float contrast(FeatureExtractor extractor, String candidate, boolean complete, String attached) {
+    private float contrast(String candidate, boolean complete, String attached) {
         if (candidate.length() < SHORTEST
                 || !SentenceEnds.isTerminated(candidate, candidate.length())
                 || candidate.endsWith("?")) {
             return 0;
         }
-        Scores story = scorer.score(extractor, candidate);
+        Scores story = scorer.score(candidate);
         // Without a known verb, the candidate may be the end of a prompt or a headline.
         boolean isSentence = FINITE_VERB.matcher(candidate).find() || (complete && story.isClearlyStory());
         if (!isSentence || !story.isPossiblyStory()) {
             return 0;
         }
-        Scores other = scorer.score(extractor, attached);
+        Scores other = scorer.score(attached);
         return other.boilerplate() > SentenceScorer.PROMPT && other.notice() > 1
                 ? other.boilerplate() - story.boilerplate()
                 : 0;

@@ -72,7 +72,7 @@ final class WeightChanges {
                 newKeys[rows++] = key;
             }
         }
-        return new LinearWeights(
+        return LinearWeights.of(
                 weights.biases(),
                 Arrays.copyOf(newKeys, rows),
                 Arrays.copyOf(newWeights, rows * columns),
@@ -130,7 +130,7 @@ final class WeightChanges {
             System.arraycopy(row.getValue(), 0, newWeights, next * columns, columns);
             newKeys[next++] = row.getKey();
         }
-        return new LinearWeights(newBias, newKeys, newWeights, quantization);
+        return LinearWeights.of(newBias, newKeys, newWeights, quantization);
     }
 
     /** Keeps only the names of features that have weights. */

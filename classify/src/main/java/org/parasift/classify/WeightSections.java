@@ -1,11 +1,11 @@
 package org.parasift.classify;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.parasift.classify.internal.weights.Quantization;
 import org.parasift.features.Idf;
 import org.parasift.features.TextScorer;
@@ -71,16 +71,14 @@ final class WeightSections {
         if (written == Long.SIZE) {
             int rows = from.readCount(8, "features");
             long[] keys = readKeys(rows, written, from);
-            return new LinearWeights(
+            return LinearWeights.of(
                     bias, keys, from.readFloats((long) rows * bias.length, "weights"), Quantization.NONE);
         }
         boolean packed = (written & PACKED) != 0;
         int keyBits = packed ? written - PACKED : written;
         float[] scales = from.readFloats(bias.length, "scales");
-        List<Float> scaleList = new ArrayList<>();
-        for (float scale : scales) {
-            scaleList.add(scale);
-        }
+        List<Float> scaleList =
+                IntStream.range(0, scales.length).mapToObj(c -> scales[c]).toList();
         boolean shared = keyBits == KEYS_OF_IDF;
         if (shared && idf.isEmpty()) {
             throw new ModelFormatException("the keys of the weights are those of idf weights, which are missing");
@@ -102,11 +100,11 @@ final class WeightSections {
                 ? PackedWeights.unpack(
                         from.readBytes(from.readCount(1, "packed weights"), "packed weights"), count, bias.length)
                 : from.readBytes(count, "weights");
-        float[] weights = new float[bytes.length];
+        float[] weights = new float[scales.length + bytes.length]; // starts with a row of zeros
         for (int c = 0; c < scales.length; c++) {
             float scale = scales[c];
-            for (int i = c; i < weights.length; i += scales.length) {
-                weights[i] = scale * bytes[i];
+            for (int i = c; i < bytes.length; i += scales.length) {
+                weights[scales.length + i] = scale * bytes[i];
             }
         }
         return new LinearWeights(bias, keys, weights, bytes, quantization);

@@ -9,7 +9,7 @@
  *
  * <ol>
  *   <li>{@code Generation} lists the stages of each kind of model, and {@code Pipeline} holds them.
- *   <li>{@code Session} runs them for a text: {@code Preprocessor}, {@code ParagraphPredictor} ({@code Scorer},
+ *   <li>{@code Session} runs them for a text: {@code Layout}, {@code ParagraphPredictor} ({@code Scorer},
  *       {@code ScoreAdjustment}, {@code TopicFilter}, {@code Link}, {@code Calibration}), {@code Rescorer}, {@code DecisionRule}.
  *   <li>{@code PagePredictions} scores a web page by its markup and applies the same rules.
  *   <li>{@code LegacyStages} holds the stages that only older models use.

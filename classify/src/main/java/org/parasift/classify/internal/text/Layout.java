@@ -9,8 +9,8 @@ import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 
-/** An article as a model with layout features reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
-public final class Layout implements PreparedArticle {
+/** An article as a news model reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
+public final class Layout {
     private final Article article;
     private final Map<Integer, LineForm> forms;
     private final int[] paragraphOf;
@@ -36,6 +36,16 @@ public final class Layout implements PreparedArticle {
         Article marked = count == paragraphOf.length ? lines : join(lines, groups);
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
         forms = LineForms.of(marked, article, article == source);
+    }
+
+    /** Describes an article without tables whose lines are already joined, given the paragraph of each line. */
+    public Layout(Article article, List<Integer> paragraphs, Map<Integer, LineForm> forms) {
+        this.article = article;
+        this.forms = forms;
+        paragraphOf = paragraphs.stream().mapToInt(Integer::intValue).toArray();
+        lineCounts = new int[paragraphOf.length];
+        isTable = new boolean[paragraphOf.length];
+        paragraphs.forEach(paragraph -> lineCounts[paragraph]++);
     }
 
     /** Composes accents and removes invisible characters, so that they affect neither patterns nor lengths. */
@@ -106,27 +116,27 @@ public final class Layout implements PreparedArticle {
                         article.paragraphs().stream().map(Paragraph::block).toList()));
     }
 
-    @Override
+    /** Returns the article to score. */
     public Article article() {
         return article;
     }
 
-    @Override
+    /** Returns the forms of its paragraphs, by index. */
     public Map<Integer, LineForm> forms() {
         return forms;
     }
 
-    @Override
+    /** Returns the number of lines in the original article. */
     public int lines() {
         return paragraphOf.length;
     }
 
-    @Override
+    /** Returns the index of the paragraph that contains an original line. */
     public int paragraphOf(int line) {
         return paragraphOf[line];
     }
 
-    @Override
+    /** Returns whether an original line was joined with others. */
     public boolean isJoined(int line) {
         return lineCounts[paragraphOf[line]] > 1;
     }
