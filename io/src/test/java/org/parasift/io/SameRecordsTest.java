@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,8 +16,11 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.DataRecord;
@@ -78,6 +82,44 @@ class SameRecordsTest {
                     .toList();
             table.add(0, List.of("article", "paragraph", pick(TEXT_NAMES)));
             check(seed, table, ReadOptions.DEFAULT.withJoined(true), expected);
+        }
+    }
+
+    @Test
+    void paragraphRowsKeepTheirTitleAndSite() throws IOException {
+        List<List<String>> table = List.of(
+                List.of("story", "paragraph", "title", "site", "text"),
+                List.of("a", "0", "Talks resume", "example.org", "The envoys met on Monday."),
+                List.of("a", "1", "Talks resume", "example.org", "They will meet again."));
+        ReadOptions options = ReadOptions.DEFAULT.withArticle("story").withJoined(true);
+        for (Map.Entry<String, byte[]> file : files(table, List.of()).entrySet()) {
+            try (Documents documents = open(file, options)) {
+                Document.Text text = (Document.Text) documents.next();
+                assertThat(text.article().paragraphs()).as(file.getKey()).hasSize(2);
+                assertThat(text.title()).as(file.getKey()).isEqualTo("Talks resume");
+                assertThat(text.site()).as(file.getKey()).isEqualTo("example.org");
+                CleanedRecords output = new CleanedRecords(OutputFormat.JSONL, false);
+                assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "")
+                                .text())
+                        .as(file.getKey())
+                        .contains("\"title\": \"Talks resume\", \"site\": \"example.org\"");
+            }
+        }
+    }
+
+    @Test
+    void aMemberOfALaterParagraphRowGetsAColumn() throws IOException {
+        byte[] lines = """
+                {"article": "a", "paragraph": 0, "text": "The envoys met on Monday."}
+                {"article": "a", "paragraph": 1, "text": "They will meet again.", "note": "x"}
+                """.getBytes(StandardCharsets.UTF_8);
+        try (Documents documents = open(Map.entry("in.jsonl", lines), ReadOptions.DEFAULT.withJoined(true))) {
+            Document.Text text = (Document.Text) documents.next();
+            CleanedRecords output = new CleanedRecords(OutputFormat.CSV, false);
+            output.expect(text);
+            assertThat(output.of(text, text.clean(ArticleCleaner.builtIn()), "").text())
+                    .startsWith("article,paragraph,text,note\n")
+                    .endsWith(",x\n");
         }
     }
 

@@ -53,7 +53,7 @@ public final class DataReaders {
             }
             InputStream lines = rows.jsonLines(options.largest());
             ByteWindow window = new ByteWindow(EncodedInput.open(lines, Optional.of(StandardCharsets.UTF_8)));
-            return new JsonReader(window, options, "").asTable();
+            return new JsonReader(window, options, "").withBlankTexts(true);
         } catch (IOException | RuntimeException e) {
             rows.close();
             throw e;

@@ -44,7 +44,6 @@ public final class JsonReader extends DataReader {
     private boolean isPart;
     private long elements;
     private boolean blankTexts;
-    private boolean table;
 
     /** Reads decompressed bytes; {@code before} holds the blank lines that ended the previous file. */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
@@ -67,12 +66,6 @@ public final class JsonReader extends DataReader {
     public JsonReader withBlankTexts(boolean allowed) {
         blankTexts = allowed;
         return this;
-    }
-
-    /** Treats the objects as table rows: an empty text is allowed, and paragraph rows keep their other columns. */
-    JsonReader asTable() {
-        table = true;
-        return withBlankTexts(true);
     }
 
     @Override
@@ -176,7 +169,7 @@ public final class JsonReader extends DataReader {
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
         fields.check(line, values, objects.line());
-        if (isPart || (table && articles.inArticles())) {
+        if (isPart || articles.inArticles()) {
             row = Optional.of(TableRow.of(
                     new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
         }

@@ -66,14 +66,15 @@ final class CleanedTable {
 
     /** Reserves columns for the fields of a record that will be written later. */
     void expect(Document document) {
-        for (TableRow row : rows(document).stream().limit(1).toList()) {
-            List<String> own = row.header().keys();
+        // The paragraph rows of a JSON file need not all have the same members.
+        rows(document).stream().map(TableRow::header).distinct().forEach(columns -> {
+            List<String> own = columns.keys();
             for (int i = 0; i < own.size() && expected.size() < MAX_COLUMNS; i++) {
-                if (i != row.header().text()) {
+                if (i != columns.text()) {
                     expected.add(own.get(i));
                 }
             }
-        }
+        });
     }
 
     /** Returns the lines that can be written now that this row is done, so that interleaved articles keep their order. */
