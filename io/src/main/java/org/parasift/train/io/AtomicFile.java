@@ -173,23 +173,18 @@ public final class AtomicFile implements AutoCloseable {
         while (true) {
             FileChannel channel = FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            boolean locked = false;
-            boolean isKept = false;
             try {
-                locked = tryLock(channel);
-                isKept = locked && Files.exists(file);
-            } finally {
-                if (!isKept) {
-                    channel.close();
+                if (!tryLock(channel)) {
+                    throw new IOException("another run is writing it");
                 }
+            } catch (IOException | RuntimeException e) {
+                channel.close();
+                throw e;
             }
-            if (isKept) {
+            if (Files.exists(file)) {
                 return channel;
             }
-            if (!locked) {
-                throw new IOException("another run is writing it");
-            }
-            // The other run has just finished and removed the file that was locked.
+            channel.close(); // the other run has just finished and removed the file that was locked
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.internal.binary.RowSource.Row;
+import org.parasift.train.io.RowSampler.Entry;
 
 /** Reads the sheets of a workbook, or a Parquet file, as tables. Each sheet has its own header and layout. */
 final class BinaryTableReader extends DataReader {
@@ -46,14 +47,14 @@ final class BinaryTableReader extends DataReader {
 
     @Override
     public @Nullable DataRecord next() throws IOException {
-        DataRecord record = table.sampler.next(table.columns.names());
+        DataRecord record = table.sampler.next();
         while (record == null) {
             Table next = nextSheet();
             if (next == null) {
                 return null;
             }
             table = next;
-            record = table.sampler.next(table.columns.names());
+            record = table.sampler.next();
         }
         if (labelledParagraphs == null && options.fields().isWanted(Field.LABEL)) {
             labelledParagraphs = table.layout.inArticles();
@@ -159,7 +160,6 @@ final class BinaryTableReader extends DataReader {
         final TableRow.Header header;
         final ArticleFields layout;
         final RowSampler sampler;
-        private Optional<TableRow> lastRow = Optional.empty();
 
         /** {@code suffix} follows the file name in messages. */
         Table(String sheet, String suffix, List<String> names, boolean belowTitle) {
@@ -168,14 +168,14 @@ final class BinaryTableReader extends DataReader {
             this.columns = new TableColumns(names, belowTitle, own, notices);
             this.header = new TableRow.Header(names, columns.text(), ',', "\n", "");
             this.layout = new ArticleFields(own, notices);
-            this.sampler = new RowSampler(layout, this::read, () -> lastRow, () -> false);
+            this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);
         }
 
         String place(long line) {
             return own.name() + ":" + line;
         }
 
-        private @Nullable DataRecord read() throws IOException {
+        private @Nullable Entry read() throws IOException {
             for (Row row = take(sheet); row != null; row = take(sheet)) {
                 List<String> cells = TypedRows.cells(row);
                 if (!cells.equals(header.names())) {
@@ -186,12 +186,12 @@ final class BinaryTableReader extends DataReader {
             return null;
         }
 
-        private DataRecord record(Row row, List<String> cells) throws IOException {
+        private Entry record(Row row, List<String> cells) throws IOException {
             long line = row.number();
             String tooLarge = RecordOptions.tooLarge(options.largest());
             if (cells.isEmpty()) {
-                lastRow = Optional.empty();
-                return new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), "");
+                return new Entry(
+                        new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), ""), Optional.empty());
             }
             int width = header.names().size();
             List<String> literals = new ArrayList<>();
@@ -213,8 +213,7 @@ final class BinaryTableReader extends DataReader {
                     : binary ? "bytes that are not text (expected UTF-8)" : "";
             Map<Field, String> values = columns.values(cells::get, false, line);
             columns.check(values, cells::get, line);
-            lastRow = Optional.of(all);
-            return new DataRecord(line, ++number, values, wrong, Optional.empty(), "");
+            return new Entry(new DataRecord(line, ++number, values, wrong, Optional.empty(), ""), Optional.of(all));
         }
     }
 

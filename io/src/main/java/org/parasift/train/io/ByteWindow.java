@@ -51,6 +51,11 @@ final class ByteWindow implements Closeable {
         return in.byteOrderMark() ? "\uFEFF" : "";
     }
 
+    /** Returns whether the byte at this distance from the start is a line feed or carriage return. */
+    boolean isLineEnd(int distance) {
+        return bytes[start + distance] == '\n' || bytes[start + distance] == '\r';
+    }
+
     /** Converts a buffer index to a stream offset. */
     long offset(int index) {
         return passed + index;

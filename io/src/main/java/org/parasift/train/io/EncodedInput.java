@@ -1,7 +1,6 @@
 package org.parasift.train.io;
 
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,15 +79,15 @@ public final class EncodedInput extends FilterInputStream {
         return charset;
     }
 
-    /** Returns the byte order mark of a transcoded stream, or an empty string. */
-    String transcodedMark() {
-        return byteOrderMark && isTranscoded() ? "\uFEFF" : "";
+    /** Returns whether the stream started with a byte order mark in any charset. */
+    boolean isMarked() {
+        return byteOrderMark;
     }
 
     /** Transcodes another charset to UTF-8. Malformed input becomes a byte that is also malformed in UTF-8. */
     private static final class Transcoded extends BulkInput {
         /** A byte that is invalid in both UTF-8 and windows-1252. */
-        private static final int MALFORMED = 0x81;
+        private static final String MALFORMED = "\u0081";
 
         private final Reader reader;
         private final char[] chars = new char[1 << 13];
@@ -99,18 +98,13 @@ public final class EncodedInput extends FilterInputStream {
         }
 
         private static byte[] bytes(String text) {
+            byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
             if (text.indexOf('\uFFFD') < 0) {
-                return text.getBytes(StandardCharsets.UTF_8);
+                return bytes;
             }
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream(2 * text.length());
-            for (String part : text.split("(?<=\uFFFD)|(?=\uFFFD)", -1)) {
-                if (part.equals("\uFFFD")) {
-                    bytes.write(MALFORMED);
-                } else {
-                    bytes.writeBytes(part.getBytes(StandardCharsets.UTF_8));
-                }
-            }
-            return bytes.toByteArray();
+            return new String(bytes, StandardCharsets.ISO_8859_1)
+                    .replace("\u00EF\u00BF\u00BD", MALFORMED)
+                    .getBytes(StandardCharsets.ISO_8859_1);
         }
 
         @Override

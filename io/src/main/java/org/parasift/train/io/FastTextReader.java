@@ -62,14 +62,14 @@ final class FastTextReader extends DataReader {
     /** Returns the length of the current line, reading no further than the record size limit. */
     private int lineLength() throws IOException {
         int length = 0;
-        while (length <= options.largest() && (length < window.size() || window.fill()) && !isLineEnd(length)) {
+        while (length <= options.largest() && (length < window.size() || window.fill()) && !window.isLineEnd(length)) {
             length++;
         }
         return length;
     }
 
     private void skipLine() throws IOException {
-        while ((window.size() > 0 || window.fill()) && !isLineEnd(0)) {
+        while ((window.size() > 0 || window.fill()) && !window.isLineEnd(0)) {
             window.pass(window.start() + 1);
         }
         for (char end : new char[] {'\r', '\n'}) {
@@ -77,11 +77,6 @@ final class FastTextReader extends DataReader {
                 window.pass(window.start() + 1);
             }
         }
-    }
-
-    private boolean isLineEnd(int index) {
-        byte b = window.bytes()[window.start() + index];
-        return b == '\n' || b == '\r';
     }
 
     /** Returns null for a blank line. */

@@ -53,13 +53,10 @@ public enum Field {
 
     /** Combines each noun with common suffixes for a number or key, then appends the other names. */
     private static String numbered(String nouns, String others) {
+        String[] suffixes = "id number no nr num index idx position pos order key uuid guid name url".split(" ", -1);
         return Stream.of(nouns.split(" ", -1))
-                        .flatMap(noun -> Stream.of(
-                                        "id number no nr num index idx position pos order key uuid guid name url"
-                                                .split(" ", -1))
-                                .map(noun::concat))
-                        .collect(Collectors.joining(" "))
-                + " " + others;
+                .flatMap(noun -> Stream.of(suffixes).map(noun::concat))
+                .collect(Collectors.joining(" ", "", " " + others));
     }
 
     /** {@return the default column name} */

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Maps fields to column or JSON member names. An exact match is preferred, then one that ignores case and punctuation,
@@ -49,10 +50,6 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return field == Field.LABEL || (field == Field.TEXT && textNeeded) || (isNamed(field) && !isAbsent(field));
     }
 
-    Iterable<Field> wanted() {
-        return names.keySet();
-    }
-
     boolean isWanted(Field field) {
         return names.containsKey(field);
     }
@@ -61,7 +58,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     int known(List<String> among) {
         List<String> plain = among.stream().map(FieldNames::plain).toList();
         int known = 0;
-        for (Field field : wanted()) {
+        for (Field field : names.keySet()) {
             boolean found = plain.contains(plain(name(field)))
                     || (!isNamed(field) && field.others().stream().anyMatch(plain::contains));
             if (!found && (field == Field.LABEL || (field == Field.TEXT && textNeeded))) {
@@ -74,11 +71,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
 
     /** Returns a notice if a field is read from an alternative name, or an empty string. */
     Optional<String> notice(Field field, String found) {
-        boolean same = plain(found).equals(plain(name(field)));
-        return same
-                ? Optional.empty()
-                : Optional.of(
-                        "the " + field.usual() + " is read from " + quote(found) + " (see " + field.option() + ")");
+        String notice = "the " + field.usual() + " is read from " + quote(found) + " (see " + field.option() + ")";
+        return plain(found).equals(plain(name(field))) ? Optional.empty() : Optional.of(notice);
     }
 
     /** Returns the requested name. */
@@ -126,7 +120,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     Map<Field, Integer> find(List<String> among) {
         Map<Field, Integer> found = new EnumMap<>(Field.class);
         List<String> left = new ArrayList<>(among);
-        for (Field field : wanted()) {
+        for (Field field : names.keySet()) {
             int index = find(field, left);
             if (index != NONE) {
                 found.put(field, index);
@@ -147,7 +141,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
      */
     public Map<Field, Integer> findNeeded(List<String> among) {
         Map<Field, Integer> found = find(among);
-        for (Field field : wanted()) {
+        for (Field field : names.keySet()) {
             if (isNeeded(field) && !found.containsKey(field)) {
                 throw missing(field, among);
             }
@@ -162,15 +156,12 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
             return known;
         }
         int sole = soleText(among);
+        if (sole != NONE) {
+            return sole;
+        }
         // A flattened record names its columns by their paths, as in text.value.
-        return sole != NONE
-                ? sole
-                : find(
-                        field,
-                        among,
-                        among.stream()
-                                .map(name -> telling(List.of(name.split("\\.", -1))))
-                                .toList());
+        Stream<String> last = among.stream().map(name -> telling(List.of(name.split("\\.", -1))));
+        return find(field, among, last.toList());
     }
 
     /** Matches only names that are known exactly; messages use the spellings in {@code shown}. */

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,11 +154,9 @@ final class JsonFields {
 
     /** Compares the fields of the last object with its other members; see {@link UnusedFields}. */
     void check(String object, Map<Field, String> values, long line) {
-        unused.check(values, otherNames, watched.keySet(), name -> textAt(object, watched.getOrDefault(name, 0)), line);
-    }
-
-    private static String textAt(String object, int offset) {
-        return JsonParagraphs.ofText(tree(object.substring(offset)));
+        UnaryOperator<String> text =
+                name -> JsonParagraphs.ofText(tree(object.substring(watched.getOrDefault(name, 0))));
+        unused.check(values, otherNames, watched.keySet(), text, line);
     }
 
     private Found parse(String object) {
@@ -165,7 +164,7 @@ final class JsonFields {
             throw new MalformedDataException(
                     0, "not a JSON object", "{…} or an array of objects, not " + MalformedDataException.quote(object));
         }
-        try (JsonParser parser = JSON.getFactory().createParser(object)) {
+        try (JsonParser parser = parser(object)) {
             parser.nextToken();
             watched.clear();
             Members members = new Members();

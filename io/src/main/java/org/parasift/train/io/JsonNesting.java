@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * <p>An object without a text of its own is a wrapper: its members that contain texts are read in its place. An object
  * with a text is a record, and further articles inside it are reported as skipped.
  */
-final class JsonNesting {
+record JsonNesting(JsonFields fields) {
     /** A nested text without a title counts as an article from this length; shorter ones are captions, tags and the like. */
     static final int ARTICLE_CHARS = 80;
 
@@ -27,12 +27,6 @@ final class JsonNesting {
     /** The titles and descriptions in these members do not belong to articles. */
     private static final Pattern MEDIA =
             Pattern.compile("(?i).*(image|photo|media|video|picture|thumbnail|author|tag|keyword|categor|source).*");
-
-    private final JsonFields fields;
-
-    JsonNesting(JsonFields fields) {
-        this.fields = fields;
-    }
 
     /**
      * The contents of a wrapper.

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.StreamSupport;
 
 /**
  * Joins a text that is stored in parts, as content systems, editors and messengers write it. Strings and blocks are
@@ -108,8 +107,7 @@ final class JsonParagraphs {
     }
 
     private static boolean any(JsonNode array, Predicate<JsonNode> test) {
-        return array.isArray()
-                && StreamSupport.stream(array.spliterator(), false).anyMatch(test);
+        return array.isArray() && array.valueStream().anyMatch(test);
     }
 
     private static boolean isTypedText(JsonNode part) {

@@ -52,11 +52,8 @@ public final class JsonReader extends DataReader {
 
     JsonReader(ByteWindow window, RecordOptions options, String before) {
         super(window, options);
-        this.objects = new JsonSplitter(
-                window,
-                options,
-                notices,
-                before + window.byteOrderMark() + window.input().transcodedMark());
+        String mark = window.input().isMarked() ? "\uFEFF" : "";
+        this.objects = new JsonSplitter(window, options, notices, before + mark);
         this.fields = new JsonFields(options.fields(), new UnusedFields(options, notices));
         this.nesting = new JsonNesting(fields);
         this.labelled = options.fields().isWanted(Field.LABEL);
@@ -191,10 +188,8 @@ public final class JsonReader extends DataReader {
                 line.equals(original) ? List.of() : breaks(original));
     }
 
+    /** Only for a text that has breaks: scanning every line would take a sixth of the time spent reading JSONL. */
     private static List<Integer> breaks(String text) {
-        if (text.indexOf('\n') < 0 && text.indexOf('\r') < 0) {
-            return List.of(); // the loop would take a sixth of the time spent reading JSONL
-        }
         return IntStream.range(0, text.length())
                 .filter(i -> text.charAt(i) == '\n' || text.charAt(i) == '\r')
                 .mapToObj(i -> text.charAt(i) == '\n' ? i : -1 - i)
@@ -223,10 +218,8 @@ public final class JsonReader extends DataReader {
     }
 
     private void reportUnread(String member) {
-        notices.skip(
-                "a text in an unrecognized field",
-                "; see --text-field",
-                where() + " " + MalformedDataException.quote(member));
+        String place = where() + " " + MalformedDataException.quote(member);
+        notices.skip("a text in an unrecognized field", "; see --text-field", place);
     }
 
     private boolean isEmptyPage(JsonNode object) {
@@ -283,10 +276,7 @@ public final class JsonReader extends DataReader {
     }
 
     private DataRecord failed(String wrong, @Nullable String id) {
-        Map<Field, String> values = new EnumMap<>(Field.class);
-        if (id != null) {
-            values.put(Field.ID, id);
-        }
+        Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
         return new DataRecord(objects.line(), place(), values, wrong, Optional.empty(), isPart ? "" : source());
     }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -34,24 +35,17 @@ final class JsonRows {
 
     /** The names of an object's members. */
     static List<String> names(JsonNode object) {
-        List<String> names = new ArrayList<>();
-        object.fieldNames().forEachRemaining(names::add);
-        return names;
+        return object.propertyStream().map(Map.Entry::getKey).toList();
     }
 
     /** Returns whether all members have the same numeric keys or are arrays of equal length. A single array is a list of paragraphs. */
     private static boolean isColumns(JsonNode object, JsonNode first) {
         List<String> keys = names(first);
-        boolean numbers = !keys.isEmpty() && keys.stream().allMatch(JsonRows::isNumber);
-        for (JsonNode column : object) {
-            boolean alike = numbers
-                    ? names(column).equals(keys)
-                    : column.isArray() && column.size() == first.size() && object.size() > 1;
-            if (!alike) {
-                return false;
-            }
+        if (!keys.isEmpty() && keys.stream().allMatch(JsonRows::isNumber)) {
+            return object.valueStream().allMatch(column -> names(column).equals(keys));
         }
-        return true;
+        return object.size() > 1
+                && object.valueStream().allMatch(column -> column.isArray() && column.size() == first.size());
     }
 
     private static boolean isNumber(String key) {

@@ -3,6 +3,7 @@ package org.parasift.train.io;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.function.BooleanSupplier;
  * object starts at the beginning of the window. Invalid input extends to the end of its line.
  */
 final class JsonSplitter {
-    private static final int BYTE_ORDER_MARK = 3;
+    private static final byte[] BYTE_ORDER_MARK = "\uFEFF".getBytes(StandardCharsets.UTF_8);
 
     /** Each level of wrappers parses its contents again, so their depth is limited. */
     private static final int MAX_DEPTH = 32;
@@ -128,10 +129,10 @@ final class JsonSplitter {
                 opened = 0;
                 continue;
             } else if (isMark(at)) {
-                at += BYTE_ORDER_MARK - 1;
+                at += BYTE_ORDER_MARK.length - 1;
             } else if (isComment(at)) {
                 notices.add("skipped comment lines", name);
-                while (at < window.size() && !isLineEnd(at) && (at + 1 < window.size() || window.fill())) {
+                while (at < window.size() && !window.isLineEnd(at) && (at + 1 < window.size() || window.fill())) {
                     at++;
                 }
             } else if (!isBlank(b) && b != ',') {
@@ -153,12 +154,9 @@ final class JsonSplitter {
 
     /** Tests for a byte order mark, which concatenated files may contain. */
     private boolean isMark(int at) {
-        byte[] bytes = window.bytes();
-        int i = window.start() + at;
-        return i + BYTE_ORDER_MARK <= window.end()
-                && bytes[i] == (byte) 0xEF
-                && bytes[i + 1] == (byte) 0xBB
-                && bytes[i + 2] == (byte) 0xBF;
+        int from = window.start() + at;
+        int to = Math.min(from + BYTE_ORDER_MARK.length, window.end());
+        return Arrays.equals(window.bytes(), from, to, BYTE_ORDER_MARK, 0, BYTE_ORDER_MARK.length);
     }
 
     /** Tests for the start of a comment line or a Markdown code fence. */
@@ -167,11 +165,6 @@ final class JsonSplitter {
         String start = new String(
                 window.bytes(), window.start() + at, Math.min(3, window.size() - at), StandardCharsets.ISO_8859_1);
         return start.startsWith("#") || start.startsWith("//") || start.equals("```");
-    }
-
-    private boolean isLineEnd(int at) {
-        byte b = window.bytes()[window.start() + at];
-        return b == '\n' || b == '\r';
     }
 
     /** Records this many bytes as text between objects. */

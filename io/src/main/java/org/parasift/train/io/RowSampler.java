@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Hands out the records of a table, first reading ahead if only the data can tell whether rows are paragraphs. */
@@ -15,47 +14,40 @@ final class RowSampler {
     private static final int CHARS = 1 << 20;
 
     private final ArticleFields articles;
-    private final Source source;
-    private final Supplier<Optional<TableRow>> lastRead;
+    private final Map<Field, String> names;
     private final BooleanSupplier stalled;
-    private final Deque<Buffered> ahead = new ArrayDeque<>();
-    private @Nullable Exception failure;
+    private final Deque<Entry> ahead = new ArrayDeque<>();
+    private Source source;
     private Optional<TableRow> row = Optional.empty();
     private boolean begun;
 
     interface Source {
         @Nullable
-        DataRecord read() throws IOException;
+        Entry read() throws IOException;
     }
 
-    private record Buffered(DataRecord record, Optional<TableRow> row) {}
+    record Entry(DataRecord record, Optional<TableRow> row) {}
 
-    RowSampler(ArticleFields articles, Source source, Supplier<Optional<TableRow>> lastRead, BooleanSupplier stalled) {
+    RowSampler(ArticleFields articles, Map<Field, String> names, Source source, BooleanSupplier stalled) {
         this.stalled = stalled;
         this.articles = articles;
         this.source = source;
-        this.lastRead = lastRead;
+        this.names = names;
     }
 
     @Nullable
-    DataRecord next(Map<Field, String> names) throws IOException {
+    DataRecord next() throws IOException {
         if (!begun && articles.needsSample(names)) {
             sample();
         }
         begun = true;
-        Buffered buffered = ahead.poll();
-        if (buffered == null && failure instanceof IOException deferred) {
-            throw deferred;
+        Entry entry = ahead.isEmpty() ? source.read() : ahead.remove();
+        if (entry == null) {
+            return null;
         }
-        if (buffered == null && failure instanceof MalformedDataException deferred) {
-            throw deferred;
-        }
-        DataRecord record = buffered == null ? source.read() : buffered.record();
-        row = buffered == null ? lastRead.get() : buffered.row();
-        if (record != null) {
-            articles.see(names, record.values(), record.line());
-        }
-        return record;
+        row = entry.row;
+        articles.see(names, entry.record.values(), entry.record.line());
+        return entry.record;
     }
 
     /** Returns the row of the record last returned. */
@@ -66,17 +58,20 @@ final class RowSampler {
     private void sample() {
         long chars = 0;
         try {
-            for (DataRecord record = source.read(); record != null; record = source.read()) {
-                ahead.add(new Buffered(record, lastRead.get()));
-                chars += lastRead.get().map(TableRow::size).orElse((long)
-                        record.text(Field.TEXT).length());
+            for (Entry entry = source.read(); entry != null; entry = source.read()) {
+                ahead.add(entry);
+                chars += entry.row.isPresent()
+                        ? entry.row.get().size()
+                        : entry.record.text(Field.TEXT).length();
                 if (ahead.size() == ROWS || chars > CHARS || stalled.getAsBoolean()) {
                     break;
                 }
             }
         } catch (IOException | MalformedDataException e) {
-            failure = e;
+            source = () -> {
+                throw e; // after the rows before it
+            };
         }
-        articles.sample(ahead.stream().map(Buffered::record).toList());
+        articles.sample(ahead.stream().map(Entry::record).toList());
     }
 }

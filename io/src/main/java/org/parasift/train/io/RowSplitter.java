@@ -2,6 +2,7 @@ package org.parasift.train.io;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class RowSplitter {
     /** The error of a row whose last value has no closing quote. */
     static final String NEVER_ENDS = "a quoted value that never ends";
 
+    private static final Pattern ESCAPE = Pattern.compile("\"(\")|\\\\([\"\\\\])");
     private static final int MORE = -1;
     private static final int NOT_QUOTED = -2;
 
@@ -313,12 +315,7 @@ final class RowSplitter {
                 wrong = !tabs && quotes == Quotes.STRICT ? NEVER_ENDS : "";
                 return NOT_QUOTED;
             }
-            if (bytes[i] == '\\') {
-                doubled = true;
-                i += 2;
-                continue;
-            }
-            if (i + 1 < limit && bytes[i + 1] == '"') {
+            if (bytes[i] == '\\' || (i + 1 < limit && bytes[i + 1] == '"')) {
                 doubled = true;
                 i += 2;
                 continue;
@@ -394,15 +391,11 @@ final class RowSplitter {
         if (how[index] != ESCAPED) {
             return value;
         }
-        StringBuilder text = new StringBuilder(value.length());
-        for (int i = 0; i < value.length(); i++) {
-            char c = value.charAt(i);
-            char following = i + 1 < value.length() ? value.charAt(i + 1) : 0;
-            boolean escapes = (c == '"' && following == '"')
-                    || (backslash && c == '\\' && (following == '"' || following == '\\'));
-            text.append(escapes ? following : c);
-            i += escapes ? 1 : 0;
-        }
-        return text.toString();
+        return backslash ? ESCAPE.matcher(value).replaceAll("$1$2") : value.replace("\"\"", "\"");
+    }
+
+    /** Returns a value without failing on malformed bytes or counting them. */
+    String text(byte[] bytes, int index) {
+        return value(bytes, index, new TextDecoder(true, true), 0);
     }
 }

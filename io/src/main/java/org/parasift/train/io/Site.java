@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -48,11 +47,11 @@ public final class Site {
             }
         }
         Stream<Optional<String>> found = Stream.of(
-                named(known, NAMES).map(site -> host(site).orElse(site)),
+                named(known, NAMES),
                 ADDRESSES.stream()
                         .flatMap(name -> host(known.getOrDefault(name, "")).stream())
                         .findFirst(),
-                named(known, List.of(SOURCE)).map(site -> host(site).orElse(site)),
+                named(known, List.of(SOURCE)),
                 id.startsWith("http") ? host(id) : Optional.empty(),
                 Stream.of(folders)
                         .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter))
@@ -62,10 +61,10 @@ public final class Site {
 
     private static Optional<String> named(Map<String, String> known, List<String> names) {
         return names.stream()
-                .map(known::get)
-                .filter(Objects::nonNull)
+                .map(name -> known.getOrDefault(name, ""))
                 .filter(value -> !value.isEmpty())
-                .findFirst();
+                .findFirst()
+                .map(site -> host(site).orElse(site));
     }
 
     private static Optional<String> host(String address) {

@@ -1,11 +1,11 @@
 package org.parasift.train.io;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
@@ -110,7 +110,9 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             if (!row.split(window.bytes(), at, window.end(), window.ended(), Quotes.NAMES)) {
                 break;
             }
-            List<String> names = names(window.bytes(), row);
+            List<String> names = IntStream.range(0, row.count())
+                    .mapToObj(i -> row.text(window.bytes(), i))
+                    .toList();
             boolean hint =
                     line == 1 && SEPARATOR_LINE.matcher(firstLine(window)).matches();
             if (!hint && search.offer(names)) {
@@ -141,14 +143,5 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             quoted |= b == ',';
         }
         return quoted;
-    }
-
-    private static List<String> names(byte[] bytes, RowSplitter row) {
-        TextDecoder decoder = new TextDecoder(true, true);
-        List<String> names = new ArrayList<>();
-        for (int i = 0; i < row.count(); i++) {
-            names.add(row.value(bytes, i, decoder, 0));
-        }
-        return names;
     }
 }

@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.train.io.RowSampler.Entry;
 import org.parasift.train.io.RowSplitter.Quotes;
 
 /**
@@ -35,9 +37,7 @@ public final class TableReader extends DataReader {
     private final StringBuilder skipped = new StringBuilder();
 
     private TableRow.Header layout;
-    private Optional<TableRow> lastRow = Optional.empty();
-    private final RowSampler sampler =
-            new RowSampler(articles, this::read, () -> lastRow, () -> window.size() == 0 && stalled.getAsBoolean());
+    private final RowSampler sampler;
     private boolean begun;
 
     /**
@@ -59,12 +59,13 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = named(header.names());
-        skipped.append((window.byteOrderMark() + window.input().transcodedMark()).isEmpty() ? "" : "\u00EF\u00BB\u00BF")
-                .append(raw(0, window.start()));
+        skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "").append(raw(0, window.start()));
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
         this.columns = new TableColumns(header.names(), header.title(), options, notices);
+        this.sampler = new RowSampler(
+                articles, columns.names(), this::read, () -> window.size() == 0 && stalled.getAsBoolean());
         this.layout = new TableRow.Header(
                 header.names(),
                 columns.text(),
@@ -93,7 +94,7 @@ public final class TableReader extends DataReader {
             row.commasQuoted(header.quotesCommas(window, stalled));
         }
         begun = true;
-        return sampler.next(columns.names());
+        return sampler.next();
     }
 
     @Override
@@ -115,7 +116,7 @@ public final class TableReader extends DataReader {
         return new String(window.bytes(), from, to - from, StandardCharsets.ISO_8859_1);
     }
 
-    private @Nullable DataRecord read() throws IOException {
+    private @Nullable Entry read() throws IOException {
         while (true) {
             if (!split()) {
                 return window.size() == 0 ? null : tooLarge();
@@ -123,13 +124,11 @@ public final class TableReader extends DataReader {
             long begin = line;
             line += row.hasSeveralLines() ? TextDecoder.lines(window.bytes(), window.start(), row.next()) : 1;
             if (row.end() - window.start() > options.largest()) {
-                return record(
-                        begin,
-                        RecordOptions.tooLarge(options.largest()),
-                        row.countUpTo(window.start() + options.largest()));
+                int whole = row.countUpTo(window.start() + options.largest());
+                return record(begin, RecordOptions.tooLarge(options.largest()), whole);
             }
             if (isHeader()) {
-                notices.add(TableColumns.REPEATED_HEADER, options.name() + ":" + begin);
+                notices.add(TableColumns.REPEATED_HEADER, place(begin));
             } else if (!isEmpty()) {
                 String wrong = wrongCount();
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
@@ -172,7 +171,7 @@ public final class TableReader extends DataReader {
         row.backslash(escapes);
         for (Quotes quotes : new Quotes[] {Quotes.STRAY, Quotes.LITERAL}) {
             if (cut(quotes) && row.wrong().isEmpty() && row.count() == width) {
-                notices.add("unescaped quotation marks were kept as text", options.name() + ":" + line);
+                notices.add("unescaped quotation marks were kept as text", place(line));
                 return;
             }
         }
@@ -195,16 +194,10 @@ public final class TableReader extends DataReader {
     /** Returns whether a row repeats the header, as in concatenated tables. */
     private boolean isHeader() {
         List<String> names = header.names();
-        if (row.count() != names.size() || row.end() - window.start() > longestHeader) {
-            return false;
-        }
-        TextDecoder plain = new TextDecoder(true, true);
-        for (int i = 0; i < names.size(); i++) {
-            if (!row.value(window.bytes(), i, plain, 0).equals(names.get(i))) {
-                return false;
-            }
-        }
-        return true;
+        return row.count() == names.size()
+                && row.end() - window.start() <= longestHeader
+                && IntStream.range(0, names.size())
+                        .allMatch(i -> row.text(window.bytes(), i).equals(names.get(i)));
     }
 
     /** Returns whether a row is blank or a rule below the header. In a single-column table, a quoted empty value is not blank. */
@@ -256,12 +249,11 @@ public final class TableReader extends DataReader {
     }
 
     private boolean isRowName() {
-        String first = row.value(window.bytes(), 0, new TextDecoder(true, true), 0);
-        return first.matches("[0-9]+") && (header.separator() == '\t' || row.isQuoted(0));
+        return row.text(window.bytes(), 0).matches("[0-9]+") && (header.separator() == '\t' || row.isQuoted(0));
     }
 
     /** Consumes the current row and returns its record. Only the given number of leading values is reliable. */
-    private DataRecord record(long begin, String reason, int whole) {
+    private Entry record(long begin, String reason, int whole) {
         number++;
         List<String> errors = new ArrayList<>();
         int text = columns.text() + shift;
@@ -279,16 +271,15 @@ public final class TableReader extends DataReader {
                 begin);
         String wrong = reason.isEmpty() && !errors.isEmpty() ? errors.get(0) : reason;
         if (wrong.isEmpty()) {
-            columns.check(
-                    values, column -> row.value(window.bytes(), column + shift, new TextDecoder(true, true), 0), begin);
+            columns.check(values, column -> row.text(window.bytes(), column + shift), begin);
         }
         boolean keep = row.end() - window.start() <= options.largest();
-        lastRow = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
+        Optional<TableRow> all = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
         skipped.setLength(0);
         Optional<JsonObject> object =
                 options.columns() && wrong.isEmpty() ? Optional.of(object(values, begin)) : Optional.empty();
         window.pass(row.next());
-        return new DataRecord(begin, number, values, wrong, object, "");
+        return new Entry(new DataRecord(begin, number, values, wrong, object, ""), all);
     }
 
     /** Malformed bytes in a column that is only passed through do not fail the record. */
@@ -299,7 +290,7 @@ public final class TableReader extends DataReader {
             cells.add(i < row.count() ? row.value(window.bytes(), i, tolerant, 0) : "");
         }
         if (valid && !options.lenient() && tolerant.replaced() > 0) {
-            notices.add("malformed bytes outside the text column, replaced with U+FFFD", options.name() + ":" + begin);
+            notices.add("malformed bytes outside the text column, replaced with U+FFFD", place(begin));
         }
         String source = skipped + raw(window.start(), row.next());
         if (window.input().isTranscoded() && charset().canEncode()) {
@@ -333,21 +324,21 @@ public final class TableReader extends DataReader {
     private String value(int index, long begin) {
         String value = row.value(window.bytes(), index, decoder, window.offset(0));
         if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, options.name() + ":" + begin);
+            notices.add(TextDecoder.GUESSED, place(begin));
         }
         return value;
     }
 
     /** Skips an oversized row. Only the values before the oversized one are known. */
-    private DataRecord tooLarge() throws IOException {
+    private Entry tooLarge() throws IOException {
         long begin = line;
         RowEnd rest = new RowEnd(header.separator());
         row.split(window.bytes(), window.start(), window.end(), true, Quotes.STRICT);
         int whole = row.count() - (row.wrong().isEmpty() ? 1 : 0);
         int next = rest.find(window.bytes(), window.start(), window.end());
         line += TextDecoder.lines(window.bytes(), window.start(), window.end());
-        DataRecord cut = record(begin, RecordOptions.tooLarge(options.largest()), whole);
-        lastRow = Optional.empty();
+        DataRecord cut =
+                record(begin, RecordOptions.tooLarge(options.largest()), whole).record();
         window.pass(window.end());
         while (next < 0 && window.fill()) {
             next = rest.find(window.bytes(), window.start(), window.end());
@@ -355,14 +346,7 @@ public final class TableReader extends DataReader {
             line += TextDecoder.lines(window.bytes(), window.start(), to);
             window.pass(to);
         }
-        return rest.isOpen()
-                ? new DataRecord(
-                        begin,
-                        number,
-                        cut.values(),
-                        cut.wrong() + ", because a quoted value is never closed",
-                        cut.json(),
-                        "")
-                : cut;
+        String wrong = cut.wrong() + (rest.isOpen() ? ", because a quoted value is never closed" : "");
+        return new Entry(new DataRecord(begin, number, cut.values(), wrong, cut.json(), ""), Optional.empty());
     }
 }

@@ -18,24 +18,15 @@ final class WesternText {
     /** Symbols that occur within words: apostrophes, dashes, the ellipsis, and invisible spaces and hyphens. */
     private static final String WITHIN_WORDS = "\u2018\u2019\u2013\u2014\u2026\u00A0\u00AD\u00B4\u00B7";
 
-    private static final char[] CHARS = chars();
-
     private WesternText() {}
 
-    private static char[] chars() {
-        byte[] all = new byte[256];
-        for (int i = 0; i < all.length; i++) {
-            all[i] = (byte) i;
-        }
-        return new String(all, Charsets.WINDOWS_1252).toCharArray();
-    }
-
     static boolean isLikely(byte[] bytes, int from, int to) {
+        String text = new String(bytes, from, to - from, Charsets.WINDOWS_1252);
         int run = 0;
         long letters = 0;
         long ascii = 0;
-        for (int i = from; i < to; i++) {
-            char c = CHARS[bytes[i] & 0xFF];
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
             if (c == 0) {
                 return false;
             }
@@ -47,14 +38,14 @@ final class WesternText {
             boolean letter = Character.isLetter(c) && c != '\u00AA' && c != '\u00BA';
             run = letter ? run + 1 : 0;
             letters += letter ? 1 : 0;
-            boolean escape = i > from + 1 && bytes[i - 2] == '\\'; // JSON writes a line feed as \n
-            char before = i > from && !escape ? CHARS[bytes[i - 1] & 0xFF] : ' ';
-            char after = i + 1 < to ? CHARS[bytes[i + 1] & 0xFF] : ' ';
+            boolean escape = i > 1 && text.charAt(i - 2) == '\\'; // JSON writes a line feed as \n
+            char before = i > 0 && !escape ? text.charAt(i - 1) : ' ';
+            char after = i + 1 < text.length() ? text.charAt(i + 1) : ' ';
             boolean odd = letter
                     ? (Character.isUpperCase(c) && Character.isLowerCase(before))
                             || (c == '\u00FF' && !Character.isLetter(before) && !Character.isLetter(after))
                     : Character.isLetter(before) && Character.isLetter(after) && WITHIN_WORDS.indexOf(c) < 0;
-            if (odd || run > LONGEST_RUN || c == '\uFFFD' || isUtf8(bytes, i, to)) {
+            if (odd || run > LONGEST_RUN || c == '\uFFFD' || isUtf8(bytes, from + i, to)) {
                 return false;
             }
         }
