@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
@@ -41,8 +42,7 @@ public final class Documents implements Iterator<Document>, Closeable {
     private final Deque<FolderFiles.Source> sources;
     private final ReadOptions options;
     private final Opener files;
-    private String name = "";
-    private String folder = "";
+    private FolderFiles.Source source = new FolderFiles.Source("", "");
     private @Nullable DocumentReader reader;
     private @Nullable Document ahead;
     private String blank = "";
@@ -154,40 +154,38 @@ public final class Documents implements Iterator<Document>, Closeable {
     private @Nullable Document advance() {
         try {
             if (reader == null) {
-                FolderFiles.Source source = sources.remove();
-                name = source.name();
-                folder = source.folder();
+                source = sources.remove();
                 reader = openFile();
             }
             Document next = reader.next();
             if (next == null) {
                 finish();
             }
-            return next instanceof Document.Text text && !folder.isEmpty()
-                    ? new Document.Text(text.id(), text.article(), text.origin().in(folder))
+            return next instanceof Document.Text text && !source.folder().isEmpty()
+                    ? new Document.Text(text.id(), text.article(), text.origin().in(source.folder()))
                     : next;
         } catch (InvalidInputException e) {
-            return failed(String.valueOf(e.getMessage()));
+            return failed(e);
         } catch (MalformedDataException e) {
-            return failed(String.valueOf(
-                    InvalidInputException.in(InputFiles.shown(name), e).getMessage()));
+            return failed(InvalidInputException.in(InputFiles.shown(source.name()), e));
         } catch (UncheckedIOException e) {
-            IOException cause = e.getCause();
-            return failed(
-                    IoMessages.of(InputFiles.shown(name), cause == null ? new IOException(e.getMessage()) : cause));
+            return failed(Objects.requireNonNull(e.getCause()));
         } catch (IOException e) {
-            return failed(IoMessages.of(InputFiles.shown(name), e));
+            return failed(e);
         }
     }
 
-    private Document failed(String reason) {
+    private Document failed(Exception cause) {
+        String reason = cause instanceof IOException e
+                ? IoMessages.of(InputFiles.shown(source.name()), e)
+                : String.valueOf(cause.getMessage());
         try {
             finish();
         } catch (IOException e) {
             // The file has already been reported as failed.
             reader = null;
         }
-        return new Document.Failed(InputFiles.id(name), reason);
+        return new Document.Failed(InputFiles.id(source.name()), reason);
     }
 
     private void finish() throws IOException {
@@ -203,14 +201,10 @@ public final class Documents implements Iterator<Document>, Closeable {
     }
 
     private DocumentReader openFile() throws IOException {
+        String name = source.name();
         InputStream raw = files.open(name);
         try {
-            return DocumentReaders.open(
-                    share.counted(raw, name),
-                    new FolderFiles.Source(name, folder),
-                    options,
-                    blank,
-                    share.mayBlock(name));
+            return DocumentReaders.open(share.counted(raw, name), source, options, blank, share.mayBlock(name));
         } catch (IOException | RuntimeException e) {
             raw.close();
             throw e;

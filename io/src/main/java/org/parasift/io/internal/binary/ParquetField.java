@@ -154,15 +154,13 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
                     .plus(value, unit(logical.getTIME().getUnit()))
                     .toString());
         }
+        ChronoUnit unit = annotation().endsWith("MILLIS") ? ChronoUnit.MILLIS : ChronoUnit.MICROS;
         return switch (annotation()) {
             case "DATE" -> JSON.textNode(LocalDate.ofEpochDay(value).toString());
-            case "TIMESTAMP_MILLIS" -> JSON.textNode(Instant.ofEpochMilli(value).toString());
-            case "TIMESTAMP_MICROS" ->
-                JSON.textNode(Instant.EPOCH.plus(value, ChronoUnit.MICROS).toString());
-            case "TIME_MILLIS" ->
-                JSON.textNode(LocalTime.MIN.plus(value, ChronoUnit.MILLIS).toString());
-            case "TIME_MICROS" ->
-                JSON.textNode(LocalTime.MIN.plus(value, ChronoUnit.MICROS).toString());
+            case "TIMESTAMP_MILLIS", "TIMESTAMP_MICROS" ->
+                JSON.textNode(Instant.EPOCH.plus(value, unit).toString());
+            case "TIME_MILLIS", "TIME_MICROS" ->
+                JSON.textNode(LocalTime.MIN.plus(value, unit).toString());
             case "DECIMAL" -> DecimalNode.valueOf(BigDecimal.valueOf(value, element.getScale()));
             case "UINT_32" -> JSON.numberNode(value & 0xFFFFFFFFL);
             case "UINT_64" -> JSON.numberNode(new BigInteger(Long.toUnsignedString(value)));

@@ -14,6 +14,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.parquet.column.ColumnDescriptor;
 import org.apache.parquet.column.page.PageReadStore;
 import org.apache.parquet.column.page.PageReader;
@@ -81,13 +82,8 @@ public final class ParquetRows implements RowSource {
     @Override
     public @Nullable Row next() throws IOException {
         if (number == 0) {
-            return new Row(
-                    "",
-                    number++,
-                    root.children().stream()
-                            .<JsonNode>map(
-                                    field -> TextNode.valueOf(field.element().getName()))
-                            .toList());
+            Stream<JsonNode> names = schema.getFields().stream().map(field -> TextNode.valueOf(field.getName()));
+            return new Row("", number++, names.toList());
         }
         while (left <= 0 || records == null) {
             if (!groups.hasNext()) {

@@ -251,11 +251,9 @@ final class DeclaredMetadata {
 
     /** A link to a profile is not a name. */
     private static String joinNames(Stream<String> names) {
-        return String.join(
-                "; ",
-                names.filter(name -> !name.isEmpty() && !name.contains("://"))
-                        .distinct()
-                        .toList());
+        return names.filter(name -> !name.isEmpty() && !name.contains("://"))
+                .distinct()
+                .collect(Collectors.joining("; "));
     }
 
     private String tag(String... names) {
@@ -271,7 +269,7 @@ final class DeclaredMetadata {
     private static String text(JsonNode value) {
         JsonNode single = value.isArray() && value.size() == 1 ? value.get(0) : value;
         String text = single.isTextual() ? single.asText() : "";
-        return normalize(text.indexOf('&') < 0 ? text : Parser.unescapeEntities(text, true));
+        return normalize(Parser.unescapeEntities(text, true));
     }
 
     private static String normalize(String value) {

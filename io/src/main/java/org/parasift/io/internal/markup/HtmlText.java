@@ -70,7 +70,8 @@ public final class HtmlText {
         Visibility visibility = new Visibility(html);
         Lines lines = read(page, visibility, false);
         String body = declared.body();
-        String plain = unescape(unescape(body)); // templates often escape HTML that is already escaped
+        // Templates often escape HTML that is already escaped.
+        String plain = Parser.unescapeEntities(Parser.unescapeEntities(body, true), true);
         PageData.Rest rest = new PageData(lines.text.text(), notices)
                 .rest(page, hasTag(plain) ? ofFragment(plain) : plain, declared.headline());
         if (!rest.text().isEmpty()) {
@@ -80,10 +81,6 @@ public final class HtmlText {
         }
         return lines.structure.build(
                 id, lines.text.text(), declared.metadata(), declared.titles(), declared.description(), body);
-    }
-
-    private static String unescape(String text) {
-        return text.indexOf('&') < 0 ? text : Parser.unescapeEntities(text, true);
     }
 
     private static Document parse(String html) {

@@ -2,8 +2,8 @@ package org.parasift.io.internal.markup;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.train.io.Charsets;
 import org.parasift.train.io.EncodedInput;
@@ -64,13 +64,11 @@ public record MarkupSource(String text, long replaced) {
 
     private static Optional<Charset> declared(byte[] bytes) {
         String ascii = new String(bytes, 0, Math.min(SEARCHED, bytes.length), StandardCharsets.ISO_8859_1);
-        Matcher declared = DECLARED.matcher(ascii);
-        while (declared.find()) {
-            String label = declared.group(1) == null ? declared.group(2) : declared.group(1);
-            if (label != null) {
-                return Charsets.ofMeta(label);
-            }
-        }
-        return Optional.empty();
+        return DECLARED.matcher(ascii)
+                .results()
+                .map(found -> found.group(1) == null ? found.group(2) : found.group(1))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .flatMap(Charsets::ofMeta);
     }
 }

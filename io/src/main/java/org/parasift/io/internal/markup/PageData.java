@@ -16,7 +16,7 @@ import org.jsoup.nodes.Element;
  *
  * <p>Texts are compared by their letters and digits, because the two copies differ in spacing and punctuation.
  */
-final class PageData {
+record PageData(String visible, Consumer<String> notices) {
     /** The number of letters that identify a line. */
     private static final int KEY = 20;
 
@@ -38,14 +38,6 @@ final class PageData {
     }
 
     private record Line(String letters, int end) {}
-
-    private final String visible;
-    private final Consumer<String> notices;
-
-    PageData(String visible, Consumer<String> notices) {
-        this.visible = visible;
-        this.notices = notices;
-    }
 
     /** Returns the part of a page's declared body that is missing from the visible text. */
     Rest rest(Element page, String body, String headline) {

@@ -229,11 +229,8 @@ final class XmlRecords {
         int length = text.length();
         return length >= PROSE_CHARS
                 || (length > 20
-                        && (SENTENCE_END
-                                        .matcher(text)
-                                        .region(length - 2, length)
-                                        .find()
-                                || (length >= 80 && (text.contains(". ") || text.contains(".</")))));
+                        && SENTENCE_END.matcher(text).region(length - 2, length).find())
+                || (length >= 80 && (text.contains(". ") || text.contains(".</")));
     }
 
     private static boolean hasBody(Element element) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jsoup.Jsoup;
 import org.jsoup.nodes.CDataNode;
 import org.jsoup.nodes.Element;
@@ -112,12 +113,9 @@ public final class XmlText {
     /** The parser closes open elements silently, so the tags are counted. */
     private static boolean isUnclosed(Element root, String xml) {
         Pattern tags = Pattern.compile("<(/?)" + Pattern.quote(root.tagName()) + "(?:\\s[^<>]*+)?(?<!/)>");
-        return root.hasText()
-                && tags.matcher(xml)
-                                .results()
-                                .mapToInt(tag -> tag.group(1).isEmpty() ? 1 : -1)
-                                .sum()
-                        > 0;
+        IntStream opened =
+                tags.matcher(xml).results().mapToInt(tag -> tag.group(1).isEmpty() ? 1 : -1);
+        return root.hasText() && opened.sum() > 0;
     }
 
     private static void addArticles(Element root, boolean only, List<Article> articles) {
@@ -256,13 +254,13 @@ public final class XmlText {
                 return;
             }
             Node around = words.parent();
-            if (around == null
-                    || (around.childNodeSize() > 1 && !(words instanceof CDataNode))
-                    || !hasParagraphs(all, around)) {
+            if (around != null
+                    && (around.childNodeSize() <= 1 || words instanceof CDataNode)
+                    && hasParagraphs(all, around)) {
+                addLines(all);
+            } else {
                 text.add(all);
-                return;
             }
-            addLines(all);
         }
 
         /** Returns whether line breaks separate paragraphs, rather than wrap one. */

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.DataReader;
@@ -42,27 +43,23 @@ public final class DocumentReaders {
                 FormatDetector.HEAD,
                 head -> options.format().isPresent() || FormatDetector.isDecided(head, options));
         Format format = FormatDetector.detect(in.head(), name, options);
-        String shown = InputFiles.shown(name);
+
         EncodedInput encoding = EncodedInput.open(new ByteArrayInputStream(in.head()), options.encoding());
         // Decompressors and transcoders hold input of their own, so an empty pipe proves nothing about them.
         boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
+        RecordOptions how = options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined());
+        Function<DataReader, Records> records = reader -> new Records(reader, name, partition, format, options);
         return switch (format) {
             case TEXT, HTML, XML, MHTML -> new FileArticles(in, name, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);
-            case CSV, TSV, JSONL, XLSX, PARQUET -> {
-                RecordOptions how = options.ofRecords(shown, format == Format.JSONL && !options.joined());
-                DataReader reader =
-                        switch (format) {
-                            case CSV, TSV -> new TableReader(in, how).interactive(stalled);
-                            case JSONL ->
-                                new JsonReader(in, how, blank)
-                                        .withBlankTexts(options.emptyRows())
-                                        .interactive(stalled);
-                            default -> DataReaders.openBinary(in, how, options.largestRatio(), partition.columns());
-                        };
-                yield new Records(reader, name, partition, format, options);
-            }
+            case CSV, TSV -> records.apply(new TableReader(in, how).interactive(stalled));
+            case JSONL ->
+                records.apply(new JsonReader(in, how, blank)
+                        .withBlankTexts(options.emptyRows())
+                        .interactive(stalled));
+            case XLSX, PARQUET ->
+                records.apply(DataReaders.openBinary(in, how, options.largestRatio(), partition.columns()));
             case WARC -> new WarcDocuments(in, name, options);
         };
     }

@@ -5,6 +5,7 @@ import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Locale;
@@ -21,8 +22,6 @@ import org.parasift.train.io.Decompression;
 record HttpResponse(int status, Map<String, String> fields, byte[] body) {
     private static final Pattern STATUS = Pattern.compile("HTTP\\S* +(\\d{3})\\b.*");
 
-    private static final Pattern INTERIM = Pattern.compile("HTTP\\S* +1(?!01)\\d\\d\\b.*");
-
     /** Returns whether the bytes begin like a response. */
     static boolean isAnswer(byte[] block) {
         return new String(block, 0, Math.min(4, block.length), StandardCharsets.ISO_8859_1).equals("HTTP");
@@ -30,51 +29,39 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
 
     /** Parses a response, skipping malformed header lines. */
     static HttpResponse parse(byte[] block) throws IOException {
-        int start = 0;
-        // Interim responses, such as 103 Early Hints, are headers without a body (RFC 9110, section 15.2).
-        while (INTERIM.matcher(line(block, start, lineEnd(block, start))).matches()) {
-            int end = start;
-            while (!line(block, end, lineEnd(block, end)).isEmpty()) {
-                end = lineEnd(block, end);
+        ByteBuffer in = ByteBuffer.wrap(block);
+        while (true) {
+            Matcher line = STATUS.matcher(line(in));
+            if (!line.matches()) {
+                throw new IOException("no status (expected a line such as HTTP/1.1 200)");
             }
-            if (lineEnd(block, end) == block.length) {
-                break;
+            int status = Integer.parseInt(line.group(1));
+            Map<String, String> fields = fields(in);
+            // Interim responses, such as 103 Early Hints, are headers without a body (RFC 9110, section 15.2).
+            if (status / 100 != 1 || status == 101 || !in.hasRemaining()) {
+                return new HttpResponse(status, fields, Arrays.copyOfRange(block, in.position(), block.length));
             }
-            start = lineEnd(block, end);
         }
-        int next = lineEnd(block, start);
-        Matcher status = STATUS.matcher(line(block, start, next));
-        if (!status.matches()) {
-            throw new IOException("no status (expected a line such as HTTP/1.1 200)");
-        }
+    }
+
+    private static Map<String, String> fields(ByteBuffer in) {
         Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        while (next < block.length) {
-            int end = lineEnd(block, next);
-            String line = line(block, next, end);
-            next = end;
-            if (line.isEmpty()) {
-                break;
-            }
+        for (String line = line(in); !line.isEmpty(); line = line(in)) {
             int colon = line.indexOf(':');
             if (colon > 0) {
                 String value = line.substring(colon + 1).strip();
                 fields.merge(line.substring(0, colon).strip(), value, (one, other) -> one + ", " + other);
             }
         }
-        return new HttpResponse(
-                Integer.parseInt(status.group(1)), fields, Arrays.copyOfRange(block, next, block.length));
+        return fields;
     }
 
-    private static int lineEnd(byte[] block, int from) {
-        int end = from;
-        while (end < block.length && block[end] != '\n') {
-            end++;
-        }
-        return Math.min(block.length, end + 1);
-    }
-
-    private static String line(byte[] block, int from, int to) {
-        return new String(block, from, to - from, StandardCharsets.ISO_8859_1).stripTrailing();
+    /** Consumes a line and returns it without trailing whitespace. */
+    @SuppressWarnings("ByteBufferBackingArray") // every buffer wraps a whole array
+    private static String line(ByteBuffer in) {
+        int from = in.position();
+        while (in.hasRemaining() && in.get() != '\n') {}
+        return new String(in.array(), from, in.position() - from, StandardCharsets.ISO_8859_1).stripTrailing();
     }
 
     /** Returns a header field by case-insensitive name, or an empty string. Repeated fields are joined with commas. */
@@ -119,27 +106,25 @@ record HttpResponse(int status, Map<String, String> fields, byte[] body) {
     /** Joins the chunks of a body, unless the crawler has already done so. */
     private static byte[] joined(byte[] chunks, boolean truncated) throws IOException {
         ByteArrayOutputStream joined = new ByteArrayOutputStream(chunks.length);
-        int next = 0;
-        while (next < chunks.length) {
-            int end = lineEnd(chunks, next);
-            String size = line(chunks, next, end).replaceFirst(";.*", "").strip();
+        ByteBuffer in = ByteBuffer.wrap(chunks);
+        while (in.hasRemaining()) {
+            String size = line(in).replaceFirst(";.*", "").strip();
             if (!size.matches("[0-9a-fA-F]{1,7}")) {
-                if (next == 0) {
+                if (joined.size() == 0) {
                     return chunks;
                 }
                 throw new IOException("a malformed chunk (size '" + size + "')");
             }
             int length = Integer.parseInt(size, 16);
             if (length == 0) {
-                return joined.toByteArray();
+                break;
             }
-            if (length > chunks.length - end && !truncated) {
-                throw new EOFException(
-                        "truncated body (" + (chunks.length - end) + " bytes of a chunk of " + length + ")");
+            if (length > in.remaining() && !truncated) {
+                throw new EOFException("truncated body (" + in.remaining() + " bytes of a chunk of " + length + ")");
             }
-            length = Math.min(length, chunks.length - end);
-            joined.write(chunks, end, length);
-            next = lineEnd(chunks, end + length);
+            length = Math.min(length, in.remaining());
+            joined.write(chunks, in.position(), length);
+            line(in.position(in.position() + length));
         }
         return joined.toByteArray();
     }

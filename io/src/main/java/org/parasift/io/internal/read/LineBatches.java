@@ -105,13 +105,10 @@ public final class LineBatches implements Closeable {
             boolean ended = fill(open);
             int end = ended ? held : afterLastLine();
             if (end > 0) {
-                Batch batch = new Batch(
-                        InputFiles.shown(name),
-                        line + 1,
-                        Arrays.copyOf(buffer, end),
-                        Optional.empty(),
-                        options.largestRecord());
-                for (byte b : batch.bytes()) {
+                byte[] bytes = Arrays.copyOf(buffer, end);
+                Batch batch =
+                        new Batch(InputFiles.shown(name), line + 1, bytes, Optional.empty(), options.largestRecord());
+                for (byte b : bytes) {
                     line += b == '\n' ? 1 : 0;
                 }
                 System.arraycopy(buffer, end, buffer, 0, held - end);

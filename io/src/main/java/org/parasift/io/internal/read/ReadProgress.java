@@ -4,8 +4,6 @@ import java.io.File;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.parasift.train.io.CountedInput;
 
@@ -71,15 +69,11 @@ public final class ReadProgress {
     private long size() {
         long size = 0;
         for (String name : names) {
-            Path file = Path.of(name);
-            if (name.equals(InputFiles.STANDARD_INPUT) || !Files.isRegularFile(file)) {
+            File file = new File(name);
+            if (name.equals(InputFiles.STANDARD_INPUT) || !file.isFile()) {
                 return -1;
             }
-            try {
-                size += Files.size(file);
-            } catch (IOException e) {
-                return -1;
-            }
+            size += file.length();
         }
         return size;
     }

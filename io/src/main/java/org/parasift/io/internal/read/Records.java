@@ -16,7 +16,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
-import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -121,9 +120,7 @@ final class Records extends DocumentReader {
         if (!record.wrong().isEmpty()) {
             return new Document.Failed(id, where + ": " + record.wrong(), record.source(), rows);
         }
-        Document.Origin origin = new Document.Origin(
-                        name, "", format, false, encoding(rows, record.json()), record.json())
-                .withRows(rows, List.of());
+        Document.Origin origin = origin(record.json(), rows, List.of());
         String text = record.text(Field.TEXT);
         if (options.emptyRows()
                 && (!rows.isEmpty() || record.json().isPresent())
@@ -148,13 +145,14 @@ final class Records extends DocumentReader {
         return reader.charset().canEncode() ? reader.charset() : StandardCharsets.UTF_8;
     }
 
-    /** Returns the charset in which a record is restored, or an empty string for UTF-8. */
-    private String encoding(List<TableRow> rows, Optional<JsonObject> json) {
+    private Document.Origin origin(Optional<JsonObject> json, List<TableRow> rows, List<Integer> paragraphs) {
+        // The charset matters only if the record's bytes can be restored.
         boolean restorable =
                 json.isPresent() || (!rows.isEmpty() && !rows.get(0).source().isEmpty());
-        return restorable && !charset().equals(StandardCharsets.UTF_8)
+        String encoding = restorable && !charset().equals(StandardCharsets.UTF_8)
                 ? charset().name()
                 : "";
+        return new Document.Origin(name, "", format, false, encoding, json, rows, paragraphs, Optional.empty());
     }
 
     private Document article(ArticleRows.Rows rows) {
@@ -171,22 +169,15 @@ final class Records extends DocumentReader {
         try {
             for (DataRecord row : rows.records()) {
                 String text = ParagraphSplitter.trim(row.text(Field.TEXT));
-                if (text.isEmpty()) {
-                    if (!options.emptyRows()) {
-                        notices.skip("a paragraph without text", "", where(row.line()));
-                    }
-                } else {
+                if (!text.isEmpty()) {
                     indices.put(row, paragraphs.size());
                     paragraphs.add(text);
+                } else if (!options.emptyRows()) {
+                    notices.skip("a paragraph without text", "", where(row.line()));
                 }
             }
         } catch (MalformedDataException e) {
-            return new Document.Failed(
-                    id,
-                    String.valueOf(
-                            InvalidInputException.in(InputFiles.shown(name), e).getMessage()),
-                    "",
-                    table);
+            return new Document.Failed(id, where(e.line()) + ": " + e.getMessage(), "", table);
         }
         List<Integer> order = own.stream()
                 .map(held -> indices.getOrDefault(held.record(), -1))
@@ -194,12 +185,7 @@ final class Records extends DocumentReader {
         return paragraphs.isEmpty() && !options.emptyRows()
                 ? new Document.Failed(
                         id, where(rows.line()) + ": no paragraph (expected a text that is not blank)", "", table)
-                : new Document.Text(
-                        id,
-                        Article.of(id, paragraphs),
-                        new Document.Origin(
-                                        name, "", format, false, encoding(table, Optional.empty()), Optional.empty())
-                                .withRows(table, order));
+                : new Document.Text(id, Article.of(id, paragraphs), origin(Optional.empty(), table, order));
     }
 
     @Override

@@ -58,8 +58,7 @@ final class WarcDocuments extends DocumentReader {
             Optional<Document> document =
                     record.wrong().isEmpty() ? document(record) : Optional.of(failed(address(record), record.wrong()));
             if (document.isPresent()) {
-                if (document.get() instanceof Document.Text
-                        && !record.field("WARC-Truncated").isEmpty()) {
+                if (document.get() instanceof Document.Text && record.isTruncated()) {
                     notices.add("a page cut off by the crawler; the remaining part was read", address(record));
                 }
                 return document.get();
@@ -136,12 +135,7 @@ final class WarcDocuments extends DocumentReader {
                 case "conversion" -> document(id, block, type.isEmpty() ? "text/plain" : type);
                 case "resource" -> document(id, block, type);
                 case "response" ->
-                    HttpResponse.isAnswer(block)
-                            ? answer(
-                                    id,
-                                    HttpResponse.parse(block),
-                                    !record.field("WARC-Truncated").isEmpty())
-                            : Optional.empty();
+                    HttpResponse.isAnswer(block) ? answer(record, HttpResponse.parse(block)) : Optional.empty();
                 default -> Optional.empty();
             };
         } catch (InvalidInputException e) {
@@ -151,10 +145,12 @@ final class WarcDocuments extends DocumentReader {
         }
     }
 
-    private Optional<Document> answer(String id, HttpResponse answer, boolean truncated) throws IOException {
+    private Optional<Document> answer(WarcRecords.Entry record, HttpResponse answer) throws IOException {
         boolean page = answer.status() == 200 || answer.status() == 203;
         String type = answer.field("Content-Type");
-        return page && mayBeText(type) ? document(id, answer.content(options, truncated), type) : Optional.empty();
+        return page && mayBeText(type)
+                ? document(address(record), answer.content(options, record.isTruncated()), type)
+                : Optional.empty();
     }
 
     /** Returns whether a media type is textual or unspecified. */

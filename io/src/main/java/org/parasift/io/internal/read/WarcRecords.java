@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.DamagedException;
 import org.parasift.train.io.RecordOptions;
@@ -49,13 +50,15 @@ final class WarcRecords {
             return fields.getOrDefault(name, "");
         }
 
+        /** Returns whether the crawler cut off the block. */
+        boolean isTruncated() {
+            return !field("WARC-Truncated").isEmpty();
+        }
+
         /** Returns the size of the header in chars plus that of the block in bytes. */
         long size() {
-            return block.length
-                    + fields.entrySet().stream()
-                            .mapToLong(field ->
-                                    field.getKey().length() + field.getValue().length())
-                            .sum();
+            Stream<String> header = Stream.concat(fields.keySet().stream(), fields.values().stream());
+            return block.length + header.mapToLong(String::length).sum();
         }
     }
 
@@ -142,7 +145,11 @@ final class WarcRecords {
             // The first bytes show whether this is a page.
             byte[] head = block((int) Math.min(length, BUFFER));
             long left = length - head.length;
-            for (; left > 0 && peek() >= 0; left -= skip(left)) {}
+            while (left > 0 && peek() >= 0) {
+                int skipped = (int) Math.min(left, held - next);
+                next += skipped;
+                left -= skipped;
+            }
             return new Entry(
                     fields, left > 0 ? new byte[0] : head, RecordOptions.tooLarge(largest) + (left > 0 ? before : ""));
         }
@@ -214,12 +221,6 @@ final class WarcRecords {
                 // Anything.
             }
         }
-    }
-
-    private long skip(long most) {
-        int skipped = (int) Math.min(most, held - next);
-        next += skipped;
-        return skipped;
     }
 
     /** Skips the padding between records, and counts its line ends. */

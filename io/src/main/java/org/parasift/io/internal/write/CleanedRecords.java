@@ -47,9 +47,7 @@ public final class CleanedRecords {
         this.json = format == OutputFormat.JSONL || format == OutputFormat.JSON;
         this.logged = options.logged();
         this.skipOffTopic = options.skipOffTopic();
-        this.table = format == OutputFormat.CSV || format == OutputFormat.TSV
-                ? new CleanedTable(format == OutputFormat.TSV, options.results(), options.csvSafe())
-                : null;
+        this.table = CleanedTable.of(format, options.results(), options.csvSafe());
     }
 
     private boolean omits(CleanedArticle result) {
@@ -84,7 +82,7 @@ public final class CleanedRecords {
                     json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
                     logged ? RemovedRecord.failed(failure, json) : "");
         }
-        StringBuilder out = new StringBuilder(begin(failure));
+        StringBuilder out = new StringBuilder(table.begin(failure, failure.rows()));
         for (TableRow row : failure.rows()) {
             out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
         }
@@ -110,22 +108,9 @@ public final class CleanedRecords {
         } else if (document instanceof Document.Text text && table.wouldWait(rows)) {
             of(text, cleaner.apply(text), "");
         } else {
-            begin(document);
+            table.begin(document, rows);
             rows.forEach(row -> table.inOrder(row, ""));
         }
-    }
-
-    /** Returns the table header if this is the first record. */
-    private String begin(Document document) {
-        if (table == null) {
-            return "";
-        }
-        List<TableRow> rows = CleanedTable.rows(document);
-        return rows.isEmpty()
-                ? ""
-                : table.begin(
-                        rows.get(0).header(),
-                        document instanceof Document.Text text && text.origin().format() == Format.TSV);
     }
 
     /** Formats the end of the input: the header of a table without rows, and the text after the last record. */
@@ -142,7 +127,7 @@ public final class CleanedRecords {
     private Entry rows(CleanedTable into, Document.Text text, CleanedArticle result, String file) {
         List<TableRow> rows = CleanedTable.rows(text);
         List<Integer> paragraphs = text.origin().paragraphs();
-        String head = into.begin(rows.get(0).header(), text.origin().format() == Format.TSV);
+        String head = into.begin(text, rows);
         String where = text.origin().file() + ": " + text.id();
         String rest = result.text();
         StringBuilder out = new StringBuilder(head);
@@ -156,12 +141,8 @@ public final class CleanedRecords {
         if (!logged) {
             return new Entry(out.toString(), "");
         }
-        JsonWriter log = RemovedRecord.spans(
-                        text,
-                        result.removed(),
-                        rest.length(),
-                        file,
-                        text.origin().encoding())
+        String encoding = text.origin().encoding();
+        JsonWriter log = RemovedRecord.spans(text, result.removed(), rest.length(), file, encoding)
                 .put("written", out.length());
         if (omits(result)) {
             log.putJson("omitted", "true");

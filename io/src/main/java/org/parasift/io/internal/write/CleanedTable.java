@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.document.OutputFormat;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
@@ -43,10 +45,16 @@ final class CleanedTable {
 
     private long next;
 
-    CleanedTable(boolean tabs, boolean withResults, boolean safe) {
+    private CleanedTable(boolean tabs, boolean withResults, boolean safe) {
         this.tabs = tabs;
         this.withResults = withResults;
         this.safe = safe;
+    }
+
+    /** Returns an empty table, or null if the format is not a table. */
+    static @Nullable CleanedTable of(OutputFormat format, boolean withResults, boolean safe) {
+        boolean tabs = format == OutputFormat.TSV;
+        return tabs || format == OutputFormat.CSV ? new CleanedTable(tabs, withResults, safe) : null;
     }
 
     /** Returns the rows of a record, creating one if it is not from a table. */
@@ -105,6 +113,13 @@ final class CleanedTable {
         long first = rows.isEmpty() ? -1 : rows.get(0).position();
         return first >= 0
                 && ((first != 0 && first != next) || rows.get(rows.size() - 1).position() != first + rows.size() - 1);
+    }
+
+    /** Returns the header line if these are the first rows, and otherwise an empty string. */
+    String begin(Document document, List<TableRow> rows) {
+        boolean fromTsv =
+                document instanceof Document.Text text && text.origin().format() == Format.TSV;
+        return rows.isEmpty() ? "" : begin(rows.get(0).header(), fromTsv);
     }
 
     /** Returns the header line on the first call, and an empty string afterwards. */
@@ -208,18 +223,16 @@ final class CleanedTable {
         }
         List<String> cells = new ArrayList<>();
         for (String key : keys) {
-            cells.add(
-                    cells.size() == target.text()
-                            ? row.cell(row.header().text())
-                            : Objects.requireNonNullElse(values.remove(key), ""));
+            String value = cells.size() == target.text() ? row.cell(row.header().text()) : values.remove(key);
+            cells.add(value == null ? "" : value);
         }
         if (!values.isEmpty()) {
+            String column = "column "
+                    + MalformedDataException.quote(values.keySet().iterator().next());
             throw new InvalidInputException(
                     where,
                     0,
-                    "column "
-                            + MalformedDataException.quote(
-                                    values.keySet().iterator().next()),
+                    column,
                     "only the columns of the first record; read from a file instead of a pipe, or use --to jsonl");
         }
         return cells;

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
@@ -33,12 +34,11 @@ public final class JsonRecords {
     /** Adds the outcome and, if the model has a topic model, the topic and its probability. */
     static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
         withOutcome(ours, result.outcome());
-        result.topic().ifPresent(topic -> ours.put("topic", topic.status().field())
-                .putJson(
-                        "topic_probability",
-                        topic.probability().isPresent()
-                                ? Decimals.probability(topic.probability().getAsDouble())
-                                : "null"));
+        result.topic().ifPresent(topic -> {
+            OptionalDouble probability = topic.probability();
+            String value = probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "null";
+            ours.put("topic", topic.status().field()).putJson("topic_probability", value);
+        });
         return ours;
     }
 
@@ -93,13 +93,11 @@ public final class JsonRecords {
         for (String key : row.header().keys()) {
             int i = members.size();
             boolean replaced = i == row.header().text() && text.isPresent();
-            members.put(
-                    key,
-                    replaced
-                            ? JsonObject.quote(text.get())
-                            : row.literals().isEmpty()
-                                    ? JsonObject.quote(row.cell(i))
-                                    : row.literals().get(i));
+            if (replaced || row.literals().isEmpty()) {
+                members.put(key, JsonObject.quote(replaced ? text.get() : row.cell(i)));
+            } else {
+                members.put(key, row.literals().get(i));
+            }
         }
         return members;
     }

@@ -16,9 +16,7 @@ public final class OriginalRecords {
 
     public OriginalRecords(OutputFormat format) {
         this.format = format;
-        this.table = format == OutputFormat.CSV || format == OutputFormat.TSV
-                ? new CleanedTable(format == OutputFormat.TSV, false, false)
-                : null;
+        this.table = CleanedTable.of(format, false, false);
     }
 
     /** Returns the output format that is closest to an input format. */
@@ -59,7 +57,7 @@ public final class OriginalRecords {
 
     private static String rows(CleanedTable table, Document.Text text, boolean selected) {
         List<TableRow> rows = CleanedTable.rows(text);
-        String header = table.begin(rows.get(0).header(), text.origin().format() == Format.TSV);
+        String header = table.begin(text, rows);
         return rows.stream()
                 .filter(row -> selected)
                 .map(row -> table.plainLine(row, text.origin().file() + ": " + text.id()))

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 
@@ -17,11 +16,9 @@ final class OriginalText {
 
     /** Rebuilds a text. Throws {@link MalformedDataException} if the cleaned text does not match the log. */
     static String of(JsonNode record, String kept) {
-        if (kept.length() != record.path("kept").asInt()) {
-            throw new MalformedDataException(
-                    0,
-                    "a text of " + kept.length() + " instead of "
-                            + record.path("kept").asInt() + " chars");
+        int expected = record.path("kept").asInt();
+        if (kept.length() != expected) {
+            throw new MalformedDataException(0, "a text of " + kept.length() + " instead of " + expected + " chars");
         }
         int length = record.path("original").asInt();
         StringBuilder original = new StringBuilder(Math.max(16, length));
@@ -50,19 +47,16 @@ final class OriginalText {
                 String mark = record.path("mark").asBoolean() ? "\uFEFF" : "";
                 return of(record, mark + JSON.readTree(line).path("text").asText());
             }
-            int start = record.path("at").path(0).asInt();
-            int tail = record.path("at").path(2).asInt()
-                    - record.path("at").path(1).asInt();
-            int closing = record.path("at").path(3).asInt()
-                    - record.path("at").path(2).asInt();
+            JsonNode at = record.path("at");
+            int start = at.path(0).asInt();
+            int tail = at.path(2).asInt() - at.path(1).asInt();
+            int closing = at.path(3).asInt() - at.path(2).asInt();
             int end = literalEnd(line, start);
             if (end + tail + closing > line.length()) {
                 throw new MalformedDataException(0, "a line that is too short");
             }
             String text = of(record, JSON.readValue(line.substring(start, end), String.class));
-            String literal = Optional.ofNullable(record.get("literal"))
-                    .map(JsonNode::asText)
-                    .orElseGet(() -> JsonObject.quote(text));
+            String literal = record.has("literal") ? record.get("literal").asText() : JsonObject.quote(text);
             String object = line.substring(0, start)
                     + literal
                     + line.substring(end, end + tail)

@@ -138,11 +138,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String labels(List<Verdict> verdicts) {
-        StringBuilder lines = new StringBuilder();
-        for (Verdict verdict : verdicts) {
-            lines.append(verdict.label().replaceAll("\\R", " ")).append('\n');
-        }
-        return lines.toString();
+        return verdicts.stream()
+                .map(verdict -> verdict.label().replaceAll("\\R", " ") + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String colour(Decision decision) {

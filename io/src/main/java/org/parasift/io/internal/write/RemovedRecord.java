@@ -154,11 +154,8 @@ public final class RemovedRecord {
         JsonWriter line =
                 new JsonWriter().put("id", record.id()).put("status", "error").put("reason", record.reason());
         byte[] rows = source(withRows ? record.rows() : List.of());
-        putUnless(
-                "",
-                line,
-                "source",
-                rows.length == 0 ? record.source() : Base64.getEncoder().encodeToString(rows));
+        String source = rows.length == 0 ? record.source() : Base64.getEncoder().encodeToString(rows);
+        putUnless("", line, "source", source);
         return line;
     }
 
