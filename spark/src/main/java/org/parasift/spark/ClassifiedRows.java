@@ -33,12 +33,8 @@ final class ClassifiedRows {
     }
 
     /** Returns a record's row: its id and text, the input values that pass through, and the results. */
-    Row row(
-            Document document,
-            Object[] others,
-            Function<Document.Text, String> site,
-            Function<Document.Text, String> title) {
-        report.add();
+    Row row(Document document, Object[] others) {
+        report.records++;
         Object[] values = new Object[2 + others.length + RowClassifier.COLUMNS.length()];
         Object[] results;
         String wrong = document instanceof Document.Text text
@@ -46,7 +42,7 @@ final class ClassifiedRows {
                 : ((Document.Failed) document).reason();
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
-            results = classifier.classify(text, () -> site.apply(text), () -> title.apply(text));
+            results = classifier.classify(text);
         } else {
             report.fail(wrong);
             results = RowClassifier.failed(wrong);

@@ -40,7 +40,7 @@ import org.parasift.train.corpus.InputException;
  *
  * <p>A batch that has counts is never classified again. Moving its files to their final names is idempotent.
  */
-final class CorpusOutput {
+record CorpusOutput(Path folder, FileSystem files) {
     /** The partition column that separates off-topic rows while a batch is written. */
     static final String REJECTED = "parasift_rejected";
 
@@ -53,14 +53,6 @@ final class CorpusOutput {
 
     private static final int RENAME_THREADS = 16;
 
-    private final Path folder;
-    private final FileSystem files;
-
-    private CorpusOutput(Path folder, FileSystem files) {
-        this.folder = folder;
-        this.files = files;
-    }
-
     /**
      * Opens the folder.
      *
@@ -69,17 +61,15 @@ final class CorpusOutput {
      */
     static CorpusOutput open(String name, Configuration configuration, boolean resume) throws IOException {
         Path path = new Path(name);
-        CorpusOutput output = new CorpusOutput(path, path.getFileSystem(configuration));
-        boolean empty = !output.files.exists(path) || output.files.listStatus(path).length == 0;
+        FileSystem files = path.getFileSystem(configuration);
+        boolean empty = !files.exists(path) || files.listStatus(path).length == 0;
         if (!empty && !resume) {
             throw new InputException(name, 0, "a folder that is not empty", "a new one, or --resume");
         }
-        if (!empty
-                && !output.files.exists(new Path(path, "_parasift"))
-                && !output.files.exists(new Path(path, SUCCESS))) {
+        if (!empty && !files.exists(new Path(path, "_parasift")) && !files.exists(new Path(path, SUCCESS))) {
             throw new InputException(name, 0, "a folder that contains unrelated files", "a new one");
         }
-        return output;
+        return new CorpusOutput(path, files);
     }
 
     /** Opens the folder for off-topic rows. Without a name, it is a work folder that is deleted when the run completes. */
@@ -183,13 +173,8 @@ final class CorpusOutput {
             String name = "part-batch" + batch + relative.replace('/', '-');
             if (part.matches()) {
                 String piece = part.group(2).equals("000") ? "" : "-" + part.group(2);
-                name = String.format(
-                        Locale.ROOT,
-                        "part-%s%05d%s%s",
-                        prefix,
-                        first + Integer.parseInt(part.group(1)),
-                        piece,
-                        part.group(3));
+                int number = first + Integer.parseInt(part.group(1));
+                name = String.format(Locale.ROOT, "part-%s%05d%s%s", prefix, number, piece, part.group(3));
             }
             // JSONL is written by the text source, which chooses its own suffix.
             Path target = (rejects != null && relative.contains(REJECTED + "=true")) ? rejects.folder : folder;

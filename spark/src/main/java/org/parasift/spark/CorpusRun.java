@@ -87,8 +87,7 @@ final class CorpusRun {
         boolean parquet = CorpusFile.areParquet(files, context.hadoopConfiguration());
         boolean lines = !parquet && options.format().orElse(Format.JSONL) == Format.JSONL;
         Map<String, List<Slice>> cuts = lines ? LineCuts.cut(files, size, reader, context) : Map.of();
-        List<Slice> slices = Slice.of(
-                files, size, file -> cuts.getOrDefault(file.name(), List.of(Slice.whole(List.of(file.name())))));
+        List<Slice> slices = Slice.of(files, size, cuts);
         ParquetCorpus tables = parquet ? new ParquetCorpus(spark, slices, options, folders, reader) : null;
         String[] plan = plan(command, slices, tables);
         if (rejects != null && !rejects.isComplete(command)) {
@@ -161,7 +160,7 @@ final class CorpusRun {
         }
         Model plain = model.value().classifier().model();
         LineMemory recurring = tables != null
-                ? tables.reading(() -> SiteLines.recurring(tables.lines(slices, columns, model, reports()), plain))
+                ? tables.reading(() -> SiteLines.recurring(tables.lines(slices, columns, model), plain))
                 : SiteLines.recurring(
                         spark.createDataFrame(
                                 context.parallelize(slices, slices.size()).flatMap(RecordRows.lines(reader, model)),
@@ -170,10 +169,6 @@ final class CorpusRun {
         Model remembering = plain.with(plain.knowledge().adding(recurring));
         output.model(remembering);
         return remembering;
-    }
-
-    private CollectionAccumulator<TaskReport> reports() {
-        return spark.sparkContext().collectionAccumulator("reports");
     }
 
     /** Describes the run: a heading, the command, the slices per batch and the input columns. */
@@ -207,7 +202,7 @@ final class CorpusRun {
 
     /** Writes the rows of a batch and returns what its tasks have reported. */
     private List<TaskReport> write(int batch, Function<CollectionAccumulator<TaskReport>, Dataset<Row>> rows) {
-        CollectionAccumulator<TaskReport> reports = reports();
+        CollectionAccumulator<TaskReport> reports = spark.sparkContext().collectionAccumulator("reports");
         Dataset<Row> table = rows.apply(reports);
         Column values = format.equals("json") ? JsonLines.of(table) : functions.col("*");
         DataFrameWriter<Row> writer = rejects == null

@@ -1,10 +1,13 @@
 package org.parasift.spark;
 
+import static org.apache.spark.sql.catalyst.catalog.ExternalCatalogUtils.unescapePathName;
+
 import java.io.Serializable;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.api.java.UDF1;
@@ -32,19 +35,23 @@ record Folders(String above, ArrayList<String> columns) implements Serializable 
         }
         int from = above.length();
         List<String> columns = files.stream()
-                .flatMap(file -> parts(file.name().substring(from)).stream())
-                .map(part -> ExternalCatalogUtils.unescapePathName(part.substring(0, part.indexOf('='))))
+                .flatMap(file -> partition(file.name().substring(from)).keySet().stream())
                 .distinct()
                 .toList();
         return new Folders(above, new ArrayList<>(columns));
     }
 
-    /** The folders of a path that name a column and its value. */
-    private static List<String> parts(String path) {
-        String[] names = path.split("/");
-        return Arrays.stream(names, 0, names.length - 1)
-                .filter(name -> name.indexOf('=') > 0)
-                .toList();
+    /** Returns the columns that the folders of a path name, with their values. The outermost folder counts. */
+    private static Map<String, String> partition(String path) {
+        Map<String, String> values = new LinkedHashMap<>();
+        for (String name : path.substring(0, path.lastIndexOf('/') + 1).split("/", -1)) {
+            int equals = name.indexOf('=');
+            if (equals > 0) {
+                values.putIfAbsent(
+                        unescapePathName(name.substring(0, equals)), unescapePathName(name.substring(equals + 1)));
+            }
+        }
+        return values;
     }
 
     /** The columns of files and folders. */
@@ -64,7 +71,10 @@ record Folders(String above, ArrayList<String> columns) implements Serializable 
 
     /** Returns a file's value for a partition column, or null. */
     Column value(Column address, String column) {
-        UDF1<String, String> value = file -> value(path(file), column);
+        UDF1<String, @Nullable String> value = file -> {
+            String found = partition(path(file)).get(column);
+            return ExternalCatalogUtils.DEFAULT_PARTITION_NAME().equals(found) ? null : found;
+        };
         return functions.udf(value, DataTypes.StringType).apply(address);
     }
 
@@ -75,16 +85,5 @@ record Folders(String above, ArrayList<String> columns) implements Serializable 
     /** Returns a file's relative path, given its full name. */
     String below(String name) {
         return name.startsWith(above) ? name.substring(above.length()) : name;
-    }
-
-    private static @Nullable String value(String path, String column) {
-        for (String part : parts(path)) {
-            int equals = part.indexOf('=');
-            if (ExternalCatalogUtils.unescapePathName(part.substring(0, equals)).equals(column)) {
-                String value = ExternalCatalogUtils.unescapePathName(part.substring(equals + 1));
-                return value.equals(ExternalCatalogUtils.DEFAULT_PARTITION_NAME()) ? null : value;
-            }
-        }
-        return null;
     }
 }

@@ -16,16 +16,14 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.apache.spark.api.java.JavaSparkContext;
-import org.apache.spark.api.java.function.Function;
 
 /**
  * Finds where a large file can be split: at the start of a line that is a complete JSON object, provided that the first line is one
  * too. Other files are read by one task each, because a table or array cannot be read from the middle.
  */
-final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
-    private static final long serialVersionUID = 1;
-
+final class LineCuts {
     /** Files are never split before a longer line. */
     private static final int LONGEST = 1 << 22;
 
@@ -33,11 +31,7 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
     private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|xz|br)$");
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
-    private final SliceReader reader;
-
-    private LineCuts(SliceReader reader) {
-        this.reader = reader;
-    }
+    private LineCuts() {}
 
     /** A byte range of a file. */
     @DefaultSerializer(JavaSerializer.class) // Kryo 4 cannot serialize records
@@ -59,15 +53,12 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
                 .filter(file ->
                         file.length() > size && !COMPRESSED.matcher(file.name()).find())
                 .toList();
-        LineCuts cuts = new LineCuts(reader);
-        List<Found> heads = cuts.run(
-                large.stream().map(file -> new Stretch(file.name(), 0, 1)).toList(), context);
+        List<Found> heads = scan(large.stream().map(file -> new Stretch(file.name(), 0, 1)), reader, context);
         List<CorpusFile> jsonl = IntStream.range(0, large.size())
                 .filter(i -> heads.get(i).start == 0)
                 .mapToObj(large::get)
                 .toList();
-        List<Found> found = cuts.run(
-                jsonl.stream().flatMap(file -> stretches(file, size).stream()).toList(), context);
+        List<Found> found = scan(jsonl.stream().flatMap(file -> stretches(file, size).stream()), reader, context);
         Map<String, List<Slice>> slices = new HashMap<>();
         int first = 0;
         for (CorpusFile file : jsonl) {
@@ -78,11 +69,12 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
         return slices;
     }
 
-    private List<Found> run(List<Stretch> stretches, JavaSparkContext context) {
+    private static List<Found> scan(Stream<Stretch> ranges, SliceReader reader, JavaSparkContext context) {
+        List<Stretch> stretches = ranges.toList();
         return stretches.isEmpty()
                 ? List.of()
                 : context.parallelize(stretches, Math.min(stretches.size(), MAX_TASKS))
-                        .map(this)
+                        .map(stretch -> scan(stretch, reader))
                         .collect();
     }
 
@@ -113,13 +105,12 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
         return slices;
     }
 
-    @Override
-    public Found call(Stretch stretch) throws IOException {
+    private static Found scan(Stretch stretch, SliceReader reader) throws IOException {
         long start = stretch.from == 0 ? 0 : -1;
         long lines = 0;
         // The preceding byte shows whether the range starts a line.
         long at = Math.max(0, stretch.from - 1);
-        try (InputStream in = reader.open(Slice.part(stretch.file, at, stretch.to, 1))) {
+        try (InputStream in = reader.open(stretch.file, at, stretch.to)) {
             byte[] buffer = new byte[1 << 16];
             for (int read = in.read(buffer); read > 0; read = in.read(buffer)) {
                 for (int i = 0; i < read; i++) {
@@ -131,23 +122,21 @@ final class LineCuts implements Function<LineCuts.Stretch, LineCuts.Found> {
                 at += read;
             }
         }
-        return new Found(start >= 0 && start < stretch.to && isObject(stretch.file, start) ? start : -1, lines);
+        return new Found(start >= 0 && start < stretch.to && isObject(reader, stretch.file, start) ? start : -1, lines);
     }
 
     /** Returns whether a line is a complete object. */
-    private boolean isObject(String file, long start) throws IOException {
+    private static boolean isObject(SliceReader reader, String file, long start) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
-        try (InputStream in = new BufferedInputStream(reader.open(Slice.part(file, start, start + LONGEST, 1)))) {
+        try (InputStream in = new BufferedInputStream(reader.open(file, start, start + LONGEST))) {
             for (int b = in.read(); b >= 0 && b != '\n'; b = in.read()) {
                 line.write(b);
             }
         }
-        return line.size() < LONGEST && isObject(line.toByteArray());
-    }
-
-    private static boolean isObject(byte[] line) throws IOException {
+        byte[] bytes = line.toByteArray();
+        boolean candidate = bytes.length > 0 && bytes.length < LONGEST && bytes[0] == '{';
         try {
-            return line.length > 0 && line[0] == '{' && MAPPER.readTree(line).isObject();
+            return candidate && MAPPER.readTree(bytes).isObject();
         } catch (JsonProcessingException e) {
             return false;
         }

@@ -11,11 +11,9 @@ import java.util.function.Supplier;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.SparkThrowable;
 import org.apache.spark.api.java.JavaSparkContext;
-import org.apache.spark.api.java.function.MapPartitionsFunction;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
-import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.functions;
@@ -95,12 +93,10 @@ final class ParquetCorpus {
     }
 
     private StructType columns(ParquetFooter footer) {
-        footer.nanos()
-                .keySet()
-                .forEach(column -> notices.add(
-                        "column " + MalformedDataException.quote(column)
-                                + ": nanosecond timestamps are truncated to microseconds",
-                        footer.file()));
+        for (String column : footer.nanos().keySet()) {
+            String name = MalformedDataException.quote(column);
+            notices.add("column " + name + ": nanosecond timestamps are truncated to microseconds", footer.file());
+        }
         return NanoTimestamps.mark(
                 spark.read().parquet(SliceReader.pattern(footer.file())).schema(), footer.nanos());
     }
@@ -161,19 +157,17 @@ final class ParquetCorpus {
             Broadcast<SharedModel> model,
             CollectionAccumulator<TaskReport> reports) {
         List<Dataset<Row>> classified = new ArrayList<>();
-        tables(slices, all).forEach((types, rows) -> {
-            ParquetRows mapper = rowMapper(all, types, model, reports);
-            classified.add(rows.mapPartitions(mapper, Encoders.row(mapper.result())));
-        });
+        tables(slices, all)
+                .forEach((types, rows) -> classified.add(rowMapper(all, types).classified(rows, model, reports)));
         if (Slice.filesOf(slices).anyMatch(damaged::containsKey)) {
-            StructType result = rowMapper(all, all, model, reports).result();
+            StructType result = rowMapper(all, all).result();
             Object[] others = new Object[result.length() - 2 - RowClassifier.COLUMNS.length()];
             ClassifiedRows failed = new ClassifiedRows(model, reports);
             List<Row> rows = Slice.filesOf(slices)
                     .filter(damaged::containsKey)
                     .map(file ->
                             new Document.Failed(ParquetRows.idOf(folders.below(file)), damaged.getOrDefault(file, "")))
-                    .map(failure -> failed.row(failure, others, Document.Text::site, Document.Text::title))
+                    .map(failure -> failed.row(failure, others))
                     .toList();
             reports.add(failed.report);
             classified.add(spark.createDataFrame(rows, result));
@@ -182,23 +176,16 @@ final class ParquetCorpus {
     }
 
     /** The lines of the articles of some files, with the columns of {@link SiteLines}. */
-    Dataset<Row> lines(
-            List<Slice> slices,
-            StructType all,
-            Broadcast<SharedModel> model,
-            CollectionAccumulator<TaskReport> reports) {
+    Dataset<Row> lines(List<Slice> slices, StructType all, Broadcast<SharedModel> model) {
         List<Dataset<Row>> lines = new ArrayList<>();
-        tables(slices, all).forEach((types, rows) -> {
-            MapPartitionsFunction<Row, Row> read = rowMapper(all, types, model, reports)::lines;
-            lines.add(rows.mapPartitions(read, Encoders.row(SiteLines.COLUMNS)));
-        });
+        tables(slices, all)
+                .forEach((types, rows) -> lines.add(rowMapper(all, types).lines(rows, model)));
         return union(lines);
     }
 
-    private ParquetRows rowMapper(
-            StructType all, StructType types, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
+    private ParquetRows rowMapper(StructType all, StructType types) {
         try {
-            return new ParquetRows(all, types, options, model, reports);
+            return new ParquetRows(all, types, options);
         } catch (MalformedDataException e) {
             throw InputException.in(folders.above(), e);
         }
@@ -240,14 +227,10 @@ final class ParquetCorpus {
         for (StructField column : types.fields()) {
             String name = column.name();
             Column value = NanoTimestamps.convert(functions.col("`" + name.replace("`", "``") + "`"), column);
-            boolean ofFolders =
-                    folders.columns().contains(name) && column.dataType().equals(DataTypes.StringType);
-            selected.add(
-                    ofFolders
-                            ? functions
-                                    .coalesce(value, folders.value(address, name))
-                                    .as(name)
-                            : value);
+            if (folders.columns().contains(name) && column.dataType().equals(DataTypes.StringType)) {
+                value = functions.coalesce(value, folders.value(address, name)).as(name);
+            }
+            selected.add(value);
         }
         selected.add(folders.path(address).as("file"));
         selected.add(functions.col("_metadata.row_index"));

@@ -1,6 +1,6 @@
 package org.parasift.spark;
 
-import java.util.Iterator;
+import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.apache.spark.api.java.function.MapPartitionsFunction;
 import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.DataType;
 import org.apache.spark.sql.types.StructField;
@@ -20,8 +22,7 @@ import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
-import org.parasift.train.io.Site;
-import org.parasift.train.io.Title;
+import org.parasift.train.io.TableRow;
 import org.parasift.train.io.WrittenText;
 import scala.collection.Seq;
 import scala.jdk.javaapi.CollectionConverters;
@@ -30,13 +31,11 @@ import scala.jdk.javaapi.CollectionConverters;
  * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table; an array of
  * strings is a text with one paragraph per element.
  */
-final class ParquetRows implements MapPartitionsFunction<Row, Row> {
+final class ParquetRows implements Serializable {
     private static final long serialVersionUID = 1;
     private static final int ABSENT = -1;
 
     private final ReadOptions options;
-    private final Broadcast<SharedModel> model;
-    private final CollectionAccumulator<TaskReport> reports;
     private final StructType columns;
     private final StructType types;
     private final String[] names;
@@ -54,15 +53,8 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
      * @param types the same columns with their types in the files
      * @throws org.parasift.train.io.MalformedDataException if there is no text column
      */
-    ParquetRows(
-            StructType columns,
-            StructType types,
-            ReadOptions options,
-            Broadcast<SharedModel> model,
-            CollectionAccumulator<TaskReport> reports) {
+    ParquetRows(StructType columns, StructType types, ReadOptions options) {
         this.options = options;
-        this.model = model;
-        this.reports = reports;
         this.columns = columns;
         this.types = types;
         this.names = columns.fieldNames();
@@ -86,43 +78,41 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         return result;
     }
 
-    @Override
-    public Iterator<Row> call(Iterator<Row> rows) {
-        ClassifiedRows output = new ClassifiedRows(model, reports);
-        WrittenText texts = new WrittenText(recordOptions(), output.report.notices);
-        return output.of(
-                rows,
-                row -> output.row(
-                        document(row, texts),
-                        IntStream.of(others).mapToObj(i -> value(row, i)).toArray(),
-                        read -> site(row, read.id()),
-                        read -> Title.of(members(row))),
-                () -> {});
+    /** Returns the rows with their predictions. */
+    Dataset<Row> classified(
+            Dataset<Row> table, Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
+        MapPartitionsFunction<Row, Row> classify = rows -> {
+            ClassifiedRows output = new ClassifiedRows(model, reports);
+            WrittenText texts = new WrittenText(recordOptions(), output.report.notices);
+            return output.of(rows, row -> output.row(document(row, texts), others(row)), () -> {});
+        };
+        return table.mapPartitions(classify, Encoders.row(result));
     }
 
     /** Returns the lines of the articles, with the columns of {@link SiteLines}. */
-    Iterator<Row> lines(Iterator<Row> rows) {
-        WrittenText texts = new WrittenText(recordOptions(), new Notices());
-        return SiteLines.of(
-                rows,
-                model.value().classifier().model(),
-                row -> document(row, texts),
-                (row, read) -> site(row, read.id()));
+    Dataset<Row> lines(Dataset<Row> table, Broadcast<SharedModel> model) {
+        MapPartitionsFunction<Row, Row> lines = rows -> {
+            WrittenText texts = new WrittenText(recordOptions(), new Notices());
+            return SiteLines.of(
+                    SliceReader.stream(rows).map(row -> document(row, texts)),
+                    model.value().classifier().model());
+        };
+        return table.mapPartitions(lines, Encoders.row(SiteLines.COLUMNS));
     }
 
-    private String site(Row row, String id) {
-        String file = row.getString(names.length);
-        return Site.of(members(row), id, file.substring(0, file.lastIndexOf('/') + 1));
+    private Object[] others(Row row) {
+        return IntStream.of(others).mapToObj(i -> value(row, i)).toArray();
     }
 
-    private Map<String, String> members(Row row) {
+    /** Returns the values in which a document finds its site and title. The text is left out, or it would be parsed again. */
+    private TableRow members(Row row) {
         Map<String, String> members = new LinkedHashMap<>();
         for (int i = 0; i < names.length; i++) {
-            if (row.get(i) instanceof String || row.get(i) instanceof Number) {
+            if (!names[i].equals("text") && (row.get(i) instanceof String || row.get(i) instanceof Number)) {
                 members.put(names[i], row.get(i).toString());
             }
         }
-        return members;
+        return TableRow.of(members);
     }
 
     /** Converts a value to its column's type. Returns null if it is null or does not fit. */
@@ -167,12 +157,11 @@ final class ParquetRows implements MapPartitionsFunction<Row, Row> {
         if (value == null || !wrong.isEmpty()) {
             return new Document.Failed(name, where + ": " + wrong);
         }
-        return Document.of(
-                name,
-                texts.of(value, line),
-                options.whole() || options.wholeRecords(),
-                where,
-                new Document.Origin(file, "", Format.JSONL, false, "", Optional.empty()).withPageIn(name, value));
+        String folder = file.substring(0, file.lastIndexOf('/') + 1);
+        Document.Origin origin = new Document.Origin(file, folder, Format.PARQUET, false, "", Optional.empty())
+                .withRows(List.of(members(row)), List.of())
+                .withPageIn(name, value);
+        return Document.of(name, texts.of(value, line), options.whole() || options.wholeRecords(), where, origin);
     }
 
     private static @Nullable String text(@Nullable Object value) {

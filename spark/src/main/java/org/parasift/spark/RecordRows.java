@@ -31,24 +31,18 @@ final class RecordRows {
         return slice -> {
             Documents documents = reader.records(slice);
             ClassifiedRows rows = new ClassifiedRows(model, reports);
-            return rows.of(
-                    documents,
-                    document -> rows.row(
-                            document, new Object[] {members(document)}, Document.Text::site, Document.Text::title),
-                    () -> {
-                        rows.report.notices.addAll(documents.notices());
-                        rows.report.replaced += documents.replaced();
-                    });
+            return rows.of(documents, document -> rows.row(document, new Object[] {members(document)}), () -> {
+                rows.report.notices.addAll(documents.notices());
+                rows.report.replaced += documents.replaced();
+            });
         };
     }
 
     /** Yields the lines of a slice's articles, with the columns of {@link SiteLines}. */
     static FlatMapFunction<Slice, Row> lines(SliceReader reader, Broadcast<SharedModel> model) {
         return slice -> SiteLines.of(
-                reader.records(slice),
-                model.value().classifier().model(),
-                record -> record,
-                (record, text) -> text.site());
+                SliceReader.stream(reader.records(slice)),
+                model.value().classifier().model());
     }
 
     /** Returns the JSON objects for schema inference. A table yields only its first row, since all values are strings. */

@@ -1,14 +1,12 @@
 package org.parasift.spark;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
@@ -25,7 +23,6 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
-import org.parasift.classify.Verdict;
 import org.parasift.classify.WebPage;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.document.Document;
@@ -34,7 +31,7 @@ import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.Decimals;
 
 /** Classifies articles as the command line does and converts the result to column values. Owned by one task. */
-final class RowClassifier {
+record RowClassifier(ArticleCleaner cleaner) {
     /** The size limit of a record in bytes, or of a text in characters. Each executor core may hold one. */
     static final int LARGEST = 64 << 20;
 
@@ -66,12 +63,6 @@ final class RowClassifier {
             .add("url", DataTypes.StringType);
 
     private static final String PREFIX = "parasift_";
-
-    private final ArticleCleaner cleaner;
-
-    RowClassifier(ArticleCleaner cleaner) {
-        this.cleaner = cleaner;
-    }
 
     /** Returns the output schema: id, text, the other input columns, then the results. */
     static StructType besides(StructType others) {
@@ -110,14 +101,9 @@ final class RowClassifier {
         return taken.contains(name) ? PREFIX + name : name;
     }
 
-    /** Returns the values of {@link #COLUMNS} for a record; the site and title may come from outside its origin. */
-    Object[] classify(Document.Text document, Supplier<String> site, Supplier<String> title) {
-        Optional<WebPage> page = document.origin().page();
-        ArticleCleaner own = cleaner.forSite(site).withTitle(title);
-        return values(
-                own.with(classifier -> page.map(classifier::forPage).orElse(classifier))
-                        .clean(document.article()),
-                page);
+    /** Returns the values of {@link #COLUMNS} for a record. */
+    Object[] classify(Document.Text document) {
+        return values(document.clean(cleaner), document.origin().page());
     }
 
     private static Object[] values(CleanedArticle result, Optional<WebPage> page) {
@@ -125,7 +111,7 @@ final class RowClassifier {
                 page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
         OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
-            rows(result.verdicts()),
+            paragraphs(result),
             result.text(),
             result.removedCount(),
             result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
@@ -174,18 +160,14 @@ final class RowClassifier {
         return Arrays.copyOf(new Object[] {null, null, null, null, "error", reason}, COLUMNS.length());
     }
 
+    /** Cleans the value of a column: text, an HTML fragment or a page. */
+    CleanedArticle clean(String value) {
+        return clean(value, page(value));
+    }
+
     /** Returns the value of {@link #PARAGRAPHS}. */
-    Row[] paragraphs(String value) {
-        return rows(clean(value, page(value)).verdicts());
-    }
-
-    /** Returns the text without the dropped paragraphs. */
-    String cleaned(String value) {
-        return clean(value, page(value)).text();
-    }
-
-    private static Row[] rows(List<Verdict> verdicts) {
-        return verdicts.stream()
+    static Row[] paragraphs(CleanedArticle result) {
+        return result.verdicts().stream()
                 .map(verdict -> RowFactory.create(
                         verdict.paragraph().index(),
                         verdict.paragraph().start(),

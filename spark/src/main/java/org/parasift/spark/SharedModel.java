@@ -48,11 +48,6 @@ final class SharedModel implements Serializable {
         }
     }
 
-    /** Broadcasts a model that classifies web pages by their text. */
-    static Broadcast<SharedModel> of(Model model, SparkSession spark) {
-        return of(model, MarkupChoice.TEXT_ONLY, spark);
-    }
-
     /** Broadcasts another text model with the same settings. */
     Broadcast<SharedModel> with(Model other, SparkSession spark) {
         return of(other, pages, rescue, spark);

@@ -2,8 +2,7 @@ package org.parasift.spark;
 
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
@@ -38,18 +37,13 @@ final class SiteLines {
     private SiteLines() {}
 
     /** Returns a row for each line of the records' articles, in the form that the model stores. */
-    static <T> Iterator<Row> of(
-            Iterator<T> records,
-            Model model,
-            Function<T, Document> document,
-            BiFunction<T, Document.Text, String> site) {
+    static Iterator<Row> of(Stream<Document> records, Model model) {
         Tokenizer tokenizer = Tokenizer.with(model.recipe().tailorings());
         Page page = new Page();
-        return SliceReader.stream(records)
-                .<Row>mapMulti((record, rows) -> {
-                    if (document.apply(record) instanceof Document.Text text) {
+        return records.<Row>mapMulti((record, rows) -> {
+                    if (record instanceof Document.Text text) {
                         StoryLines lines = StoryLines.of(text.article(), page, tokenizer);
-                        long key = LineMemory.siteKey(site.apply(record, text));
+                        long key = LineMemory.siteKey(text.site());
                         lines.lines().forEach(line -> rows.accept(RowFactory.create(key, lines.story(), line)));
                     }
                 })

@@ -5,7 +5,7 @@ import com.esotericsoftware.kryo.serializers.JavaSerializer;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -39,9 +39,9 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
      * Splits a corpus into slices, in file order.
      *
      * @param size the slice size in bytes
-     * @param cut splits a file that is larger than a slice
+     * @param cuts the parts of those large files that can be split
      */
-    static List<Slice> of(List<CorpusFile> files, long size, Function<CorpusFile, List<Slice>> cut) {
+    static List<Slice> of(List<CorpusFile> files, long size, Map<String, List<Slice>> cuts) {
         List<Slice> slices = new ArrayList<>();
         List<String> together = new ArrayList<>();
         long held = 0;
@@ -52,7 +52,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
                 held = 0;
             }
             if (file.length() > size) {
-                slices.addAll(cut.apply(file));
+                slices.addAll(cuts.getOrDefault(file.name(), List.of(whole(List.of(file.name())))));
             } else {
                 together.add(file.name());
                 held += file.length();
@@ -78,7 +78,7 @@ record Slice(ArrayList<String> files, long from, long to, long firstLine) implem
 
     /** Returns this slice restricted to one of its files. */
     Slice only(String file) {
-        return new Slice(new ArrayList<>(List.of(file)), from, to, firstLine);
+        return part(file, from, to, firstLine);
     }
 
     boolean isPart() {

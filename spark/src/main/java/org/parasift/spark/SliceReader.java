@@ -56,8 +56,11 @@ final class SliceReader implements Serializable {
 
     /** Streams the records of a slice. They are closed when the task ends. */
     Documents records(Slice slice) {
-        Documents documents =
-                Documents.of(slice.files(), above, options.fromLine(slice.firstLine()), name -> open(name, slice));
+        Documents documents = Documents.of(
+                slice.files(),
+                above,
+                options.fromLine(slice.firstLine()),
+                name -> open(name, slice.from(), slice.to()));
         TaskCompletionListener close = context -> close(documents);
         TaskContext.get().addTaskCompletionListener(close);
         return documents;
@@ -92,30 +95,25 @@ final class SliceReader implements Serializable {
         return TaskContext.get().attemptNumber() + 1 >= attempts;
     }
 
-    /** The bytes of a slice of one file. */
-    InputStream open(Slice slice) throws IOException {
-        return open(slice.files().get(0), slice);
-    }
-
     /** Returns the URI as a Spark glob pattern, with special characters escaped. */
     static String pattern(String name) {
         return CorpusFile.path(name.replaceAll("[\\[\\]{}*?\\\\]", "\\\\$0")).toString();
     }
 
     /**
-     * Streams a slice's range of a file. A read error becomes a failed record only on the task's last attempt, because it may be
+     * Streams a range of a file. A read error becomes a failed record only on the task's last attempt, because it may be
      * transient.
      */
-    private InputStream open(String name, Slice slice) throws IOException {
+    InputStream open(String name, long from, long to) throws IOException {
         boolean last = isLastAttempt();
         try {
             Path path = CorpusFile.path(name);
             FSDataInputStream in =
                     path.getFileSystem(configuration.value().value()).open(path);
-            in.seek(slice.from());
+            in.seek(from);
             InputStream bounded = BoundedInputStream.builder()
                     .setInputStream(in)
-                    .setMaxCount(slice.to() - slice.from())
+                    .setMaxCount(to - from)
                     .get();
             return new ProxyInputStream(bounded) {
                 @Override

@@ -8,6 +8,7 @@ import org.apache.spark.sql.api.java.UDF1;
 import org.apache.spark.sql.expressions.UserDefinedFunction;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -33,13 +34,13 @@ public final class SqlFunctions {
 
     /** Registers the functions with a model, which classifies web pages by their text. */
     public static void register(SparkSession spark, Model model) {
-        register(spark, SharedModel.of(model, spark));
+        register(spark, SharedModel.of(model, MarkupChoice.TEXT_ONLY, spark));
     }
 
     private static void register(SparkSession spark, Broadcast<SharedModel> shared) {
-        UDF1<String, Row[]> classify =
-                text -> text == null ? null : rows(shared).paragraphs(checked(text));
-        UDF1<String, String> clean = text -> text == null ? null : rows(shared).cleaned(checked(text));
+        UDF1<String, Row[]> classify = text -> text == null ? null : RowClassifier.paragraphs(clean(shared, text));
+        UDF1<String, String> clean =
+                text -> text == null ? null : clean(shared, text).text();
         spark.udf().register("parasift_judge", resultsFunction(shared));
         spark.udf().register("parasift_classify", classify, RowClassifier.PARAGRAPHS);
         spark.udf().register("parasift_clean", clean, DataTypes.StringType);
@@ -56,11 +57,11 @@ public final class SqlFunctions {
         return new RowClassifier(shared.value().cleaner());
     }
 
-    private static String checked(String text) {
+    private static CleanedArticle clean(Broadcast<SharedModel> shared, String text) {
         if (text.length() > RowClassifier.LARGEST) {
             throw new IllegalArgumentException(
                     RowClassifier.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
-        return text;
+        return rows(shared).clean(text);
     }
 }

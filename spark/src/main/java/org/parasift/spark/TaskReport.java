@@ -24,11 +24,6 @@ final class TaskReport implements Serializable {
     long records;
     long replaced;
 
-    /** Counts a record. */
-    void add() {
-        records++;
-    }
-
     /** Marks the last record as failed. */
     void fail(String reason) {
         failed.merge(IoMessages.cause(reason), 1L, Long::sum);
