@@ -102,8 +102,7 @@ public final class TrainRun {
         /** Returns the cross-validation folds. */
         Split split(Corpus corpus) {
             if (bySite && corpus.examples().stream().allMatch(row -> row.site().isEmpty())) {
-                throw new InputException(
-                        corpus.file(), 0, "no article has a site", "a site column, which --held-out site requires");
+                throw corpus.invalid("no article has a site", "a site column, which --held-out site requires");
             }
             return bySite ? Split.bySite(corpus, seed) : Split.of(corpus, seed);
         }

@@ -89,6 +89,15 @@ public final class Clusters {
         return clusters.first();
     }
 
+    /** Converts one group number per article to a map by article ID. */
+    public static Map<String, Integer> byId(List<Article> articles, int[] groups) {
+        Map<String, Integer> byId = new HashMap<>();
+        for (int a = 0; a < groups.length; a++) {
+            byId.put(articles.get(a).id(), groups[a]);
+        }
+        return byId;
+    }
+
     /** Returns the first article of each article's cluster. */
     int[] first() {
         return IntStream.range(0, parent.length).map(this::root).toArray();

@@ -109,8 +109,7 @@ public record Corpus(
     /** Throws {@link InputException} if the rows are standalone texts rather than paragraphs of articles. */
     public void requireArticles() {
         if (plain) {
-            throw new InputException(
-                    file, 0, "standalone texts", "articles, with the columns article, paragraph, label and text");
+            throw invalid("standalone texts", "articles, with the columns article, paragraph, label and text");
         }
     }
 
@@ -138,13 +137,16 @@ public record Corpus(
         rejectSeveralLabels(Set.of());
         List<String> labels = labels();
         if (labels.size() < 2) {
-            throw new InputException(
-                    file,
-                    0,
+            throw invalid(
                     labels.isEmpty() ? "no labelled row" : "only one label, " + quote(labels.get(0)),
                     "rows of two or more labels; see --label-column");
         }
         return this;
+    }
+
+    /** Creates the exception for a problem with the data as a whole. */
+    public InputException invalid(String found, String expected) {
+        return new InputException(file, 0, found, expected);
     }
 
     /** Rejects the first row that has several labels, unless a model knows the combination as one. */

@@ -61,6 +61,11 @@ public record Example(
         this(article, paragraph, label, kind, sure, site, line, Metadata.NONE);
     }
 
+    /** Creates a certain row that is an article of its own. */
+    public static Example ofText(String id, String text, String label, String site) {
+        return new Example(Article.of(id, List.of(text)), 0, label, "", Sure.YES, site, 0);
+    }
+
     /** Supplies the article's site and title to a classifier, as cleaning does. */
     public ParagraphClassifier configure(ParagraphClassifier classifier) {
         return classifier

@@ -41,8 +41,12 @@ public final class InputException extends RuntimeException {
 
     /** Adds the file name to a reader's exception. */
     public static InputException in(String file, MalformedDataException found) {
-        InputException exception = new InputException(file, found.line(), String.valueOf(found.getMessage()));
-        exception.initCause(found);
-        return exception;
+        return new InputException(file, found.line(), String.valueOf(found.getMessage())).causedBy(found);
+    }
+
+    /** Sets the cause and returns this exception. */
+    public InputException causedBy(Throwable cause) {
+        initCause(cause);
+        return this;
     }
 }

@@ -29,11 +29,7 @@ public record SamplingUnits(String name, Map<String, Integer> unitOf) {
         Set<String> named = corpus.examples().stream().map(Example::site).collect(Collectors.toSet());
         named.remove("");
         boolean bySite = sites && named.size() > 1;
-        int[] unit = bySite ? Split.sites(corpus, story) : story;
-        Map<String, Integer> unitOf = new HashMap<>();
-        for (int a = 0; a < unit.length; a++) {
-            unitOf.put(corpus.articles().get(a).id(), unit[a]);
-        }
+        Map<String, Integer> unitOf = Clusters.byId(corpus.articles(), bySite ? Split.sites(corpus, story) : story);
         return new SamplingUnits(bySite ? "site" : corpus.plain() ? "text" : "article", unitOf);
     }
 

@@ -105,14 +105,10 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     /** Splits standalone texts into stratified folds, keeping near-duplicates together. */
     public static Split byText(Corpus corpus, int folds, long seed) {
-        int[] cluster = Clusters.of(corpus.articles(), true);
-        Map<Integer, List<Example>> groups = groups(corpus, cluster);
+        Map<Integer, List<Example>> groups = groups(corpus, Clusters.of(corpus.articles(), true));
         // Stratify by the label of each group's first row.
-        TreeMap<String, List<List<Example>>> byLabel = new TreeMap<>();
-        for (List<Example> group : shuffled(groups, seed)) {
-            byLabel.computeIfAbsent(group.get(0).label(), label -> new ArrayList<>())
-                    .add(group);
-        }
+        Map<String, List<List<Example>>> byLabel = shuffled(groups, seed).stream()
+                .collect(Collectors.groupingBy(group -> group.get(0).label(), TreeMap::new, Collectors.toList()));
         return new Split("text", deal(corpus, byLabel.values(), Math.min(folds, groups.size())), groups.size());
     }
 
@@ -194,10 +190,7 @@ public record Split(String name, List<List<Example>> parts, int groups) {
 
     /** Returns the counted rows of each group, in corpus order. */
     private static Map<Integer, List<Example>> groups(Corpus corpus, int[] groupOf) {
-        Map<String, Integer> groupOfId = new HashMap<>();
-        for (int a = 0; a < groupOf.length; a++) {
-            groupOfId.put(corpus.articles().get(a).id(), groupOf[a]);
-        }
+        Map<String, Integer> groupOfId = Clusters.byId(corpus.articles(), groupOf);
         Map<Integer, List<Example>> groups = new LinkedHashMap<>();
         for (Example example : corpus.counted()) {
             Integer group = groupOfId.get(example.article().id());

@@ -42,8 +42,7 @@ public final class Utf8 {
             InputException missing = likely.isEmpty()
                     ? new InputException(file.toString(), 0, "no such file", "a file that exists")
                     : new InputException(file.toString(), 0, "no such file (" + likely + ")");
-            missing.initCause(e);
-            throw missing;
+            throw missing.causedBy(e);
         }
     }
 
