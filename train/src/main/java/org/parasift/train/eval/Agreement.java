@@ -87,11 +87,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
             }
         });
         if (pairs.isEmpty()) {
-            throw new InputException(
-                    other.file(),
-                    0,
-                    "no labelled paragraph in common with " + first.file(),
-                    "the same articles in both");
+            throw other.invalid("no labelled paragraph in common with " + first.file(), "the same articles in both");
         }
         return new Agreement(
                 Example.byArticle(pairs.stream().map(Pair::first).toList()).size(),

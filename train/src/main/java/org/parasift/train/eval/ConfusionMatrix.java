@@ -4,38 +4,37 @@ import java.util.Arrays;
 
 /** Counts rows by actual and predicted label, and derives metrics from the counts. */
 final class ConfusionMatrix {
-    private final long[][] count;
+    private final int labels;
+    /** By actual label, then by predicted label. */
+    private final long[] count;
 
     /** The actual and predicted totals of each label. They are computed with plain loops, because every bootstrap round needs them. */
     private final long[] support;
 
     private final long[] given;
 
-    ConfusionMatrix(long[][] count) {
+    ConfusionMatrix(int labels, long[] count) {
+        this.labels = labels;
         this.count = count;
-        this.support = new long[count.length];
-        this.given = new long[count.length];
-        for (int truth = 0; truth < count.length; truth++) {
-            for (int label = 0; label < count.length; label++) {
-                support[truth] += count[truth][label];
-                given[label] += count[truth][label];
+        this.support = new long[labels];
+        this.given = new long[labels];
+        for (int truth = 0; truth < labels; truth++) {
+            for (int label = 0; label < labels; label++) {
+                support[truth] += count(truth, label);
+                given[label] += count(truth, label);
             }
         }
     }
 
     /** Returns the sum of two matrices. */
     ConfusionMatrix plus(ConfusionMatrix other) {
-        long[][] sum = new long[count.length][];
-        Arrays.setAll(sum, truth -> {
-            long[] row = count[truth].clone();
-            Arrays.setAll(row, given -> row[given] + other.count[truth][given]);
-            return row;
-        });
-        return new ConfusionMatrix(sum);
+        long[] sum = count.clone();
+        Arrays.setAll(sum, cell -> sum[cell] + other.count[cell]);
+        return new ConfusionMatrix(labels, sum);
     }
 
     long count(int truth, int given) {
-        return count[truth][given];
+        return count[truth * labels + given];
     }
 
     long rows() {
@@ -52,22 +51,22 @@ final class ConfusionMatrix {
     }
 
     double precision(int label) {
-        return ratio(count[label][label], given[label]);
+        return ratio(count(label, label), given[label]);
     }
 
     double recall(int label) {
-        return ratio(count[label][label], support[label]);
+        return ratio(count(label, label), support[label]);
     }
 
     double f1(int label) {
-        return ratio(2 * count[label][label], given[label] + support[label]);
+        return ratio(2 * count(label, label), given[label] + support[label]);
     }
 
     /** Returns the fraction of correct predictions. */
     double accuracy() {
         long hit = 0;
-        for (int l = 0; l < count.length; l++) {
-            hit += count[l][l];
+        for (int l = 0; l < labels; l++) {
+            hit += count(l, l);
         }
         return ratio(hit, rows());
     }
@@ -76,7 +75,7 @@ final class ConfusionMatrix {
     double macroF1() {
         double sum = 0;
         int occur = 0;
-        for (int l = 0; l < count.length; l++) {
+        for (int l = 0; l < labels; l++) {
             if (given[l] + support[l] > 0) {
                 sum += f1(l);
                 occur++;
@@ -89,7 +88,7 @@ final class ConfusionMatrix {
     double kappa() {
         double all = rows();
         double chance = 0;
-        for (int l = 0; l < count.length; l++) {
+        for (int l = 0; l < labels; l++) {
             chance += support[l] / all * (given[l] / all);
         }
         return chance >= 1 ? 1 : (accuracy() - chance) / (1 - chance);
@@ -97,11 +96,8 @@ final class ConfusionMatrix {
 
     /** Returns the fraction of rows without a label that are not predicted as it, or 1 if there are none. */
     double kept(int label) {
-        long rest = 0;
-        for (int l = 0; l < count.length; l++) {
-            rest += l == label ? 0 : support[l];
-        }
-        return rest == 0 ? 1 : 1 - ratio(given[label] - count[label][label], rest);
+        long rest = rows() - support[label];
+        return rest == 0 ? 1 : 1 - ratio(given[label] - count(label, label), rest);
     }
 
     /** Divides, returning 0 for a zero denominator. */

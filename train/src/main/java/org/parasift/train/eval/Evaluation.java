@@ -103,15 +103,12 @@ public record Evaluation(
                 predictions.size(),
                 leaked,
                 baselines,
-                policy.flatMap(thresholds -> decided(labels, predictions, scores, thresholds, intervals)));
+                policy.flatMap(thresholds -> decided(predictions, scores, thresholds, intervals)));
     }
 
     private static Optional<Decided> decided(
-            List<String> labels,
-            List<Prediction> predictions,
-            Scores scores,
-            DecisionPolicy policy,
-            Intervals intervals) {
+            List<Prediction> predictions, Scores scores, DecisionPolicy policy, Intervals intervals) {
+        List<String> labels = scores.labels();
         List<Prediction> decided =
                 predictions.stream().map(row -> row.decided(labels, policy)).toList();
         return Decisions.of(labels, predictions, policy)
@@ -147,11 +144,7 @@ public record Evaluation(
         List<String> labels = classifier.model().labels();
         Corpus corpus = data.spelledLike(labels);
         if (corpus.counted().isEmpty()) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
-                    "no rows to score",
-                    "labelled rows that are not marked unsure; see --label-column");
+            throw corpus.invalid("no rows to score", "labelled rows that are not marked unsure; see --label-column");
         }
         corpus.requireLabels(labels, "the model", "");
         List<String> leaked = leaked(classifier, corpus);

@@ -74,11 +74,9 @@ public enum Intervals {
         int[] cellOf = new int[rows.rows];
         Arrays.setAll(cellOf, row -> rows.truth[row] * labels + rows.given[row]);
         return new Bootstrap(rows.rows, row -> cellOf[row], labels * labels, ROUNDS, seed, drawn -> {
-            long[][] count = new long[labels][labels];
-            for (int cell = 0; cell < drawn.length; cell++) {
-                count[cell / labels][cell % labels] = (long) drawn[cell];
-            }
-            return values(figures, drawn, new ConfusionMatrix(count));
+            long[] count = new long[drawn.length];
+            Arrays.setAll(count, cell -> (long) drawn[cell]);
+            return values(figures, drawn, new ConfusionMatrix(labels, count));
         });
     }
 

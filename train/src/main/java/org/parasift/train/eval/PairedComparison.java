@@ -116,9 +116,9 @@ public record PairedComparison(
                 differing.add(row);
             }
         }
-        PredictionTable rows = new PredictionTable(labels, a, units);
+        PredictionTable rows = new PredictionTable(labels, a, units::of);
         WeightedMetrics first = new WeightedMetrics(rows);
-        WeightedMetrics second = new WeightedMetrics(new PredictionTable(labels, b, units));
+        WeightedMetrics second = new WeightedMetrics(new PredictionTable(labels, b, units::of));
         ToDoubleFunction<ConfusionMatrix> f1 = counts -> rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
         Bootstrap bootstrap = new Bootstrap(rows.articles, ROUNDS, seed, weight -> {
             ConfusionMatrix before = first.confusion(weight);

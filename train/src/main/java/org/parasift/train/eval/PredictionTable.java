@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.SamplingUnits;
 
 /** Predictions as arrays, from which scores, curves and thresholds are computed. */
 final class PredictionTable {
@@ -38,12 +37,8 @@ final class PredictionTable {
         this(labels, predictions, row -> row.article().id());
     }
 
-    /** Creates a table over sampling units instead of articles. */
-    PredictionTable(List<String> labels, List<Prediction> predictions, SamplingUnits units) {
-        this(labels, predictions, units::of);
-    }
-
-    private PredictionTable(List<String> labels, List<Prediction> predictions, Function<Example, ?> unit) {
+    /** Creates a table over the sampling units that {@code unit} identifies. */
+    PredictionTable(List<String> labels, List<Prediction> predictions, Function<Example, ?> unit) {
         this.labels = labels;
         this.spam = labels.size() == 2 ? labels.indexOf(Baselines.SPAM) : -1;
         this.rows = predictions.size();

@@ -1,9 +1,9 @@
 package org.parasift.train.eval;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Searches a grid for the threshold that labelled rows support; see {@code Tuning}. The seed is for the cost test. */
 record ThresholdSearch(ThresholdCounts rows, long seed) {
@@ -22,14 +22,12 @@ record ThresholdSearch(ThresholdCounts rows, long seed) {
 
     /** Thresholds in equal steps of log-odds, ascending, rounded to four significant digits; the last is 1. */
     static double[] grid() {
-        List<Double> grid = new ArrayList<>();
-        for (int step = -80; step <= 400; step++) {
+        DoubleStream steps = IntStream.rangeClosed(-80, 400).mapToDouble(step -> {
             double p = 1 / (1 + Math.exp(-step / 20.0));
             double unit = Math.pow(10, Math.floor(Math.log10(Math.min(p, 1 - p))) - 3);
-            grid.add(Math.round(Math.round(p / unit) * unit * 1e13) / 1e13);
-        }
-        grid.add(1.0);
-        return grid.stream().mapToDouble(Double::doubleValue).toArray();
+            return Math.round(Math.round(p / unit) * unit * 1e13) / 1e13;
+        });
+        return DoubleStream.concat(steps, DoubleStream.of(1)).toArray();
     }
 
     /** Finds the lowest threshold with a guaranteed on-topic recall. */

@@ -142,7 +142,7 @@ public record Tuning(
             Goal goal,
             Optional<Double> review,
             long seed) {
-        PredictionTable table = new PredictionTable(labels, predictions, units);
+        PredictionTable table = new PredictionTable(labels, predictions, units::of);
         ThresholdCounts rows = counts(table);
         ThresholdSearch search = new ThresholdSearch(rows, seed);
         ThresholdSearch.Choice choice = goal instanceof MinKept kept
@@ -178,7 +178,7 @@ public record Tuning(
         DecisionPolicy policy =
                 new DecisionPolicy(own.dropLabel(), Math.min(own.drop(), review.orElse(own.review())), own.drop());
         Decisions decisions = Decisions.of(model.labels(), predictions, policy).orElseThrow();
-        PredictionTable table = new PredictionTable(model.labels(), predictions, units);
+        PredictionTable table = new PredictionTable(model.labels(), predictions, units::of);
         if (cautious < goal.share || decisions.kept() < goal.share) {
             return Optional.empty();
         }

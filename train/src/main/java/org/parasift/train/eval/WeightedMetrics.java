@@ -66,9 +66,7 @@ final class WeightedMetrics {
         for (int g = 0; g < outcomes.size; g++) {
             count[outcomes.value[g]] += outcomes.rows[g] * (long) weight[outcomes.article[g]];
         }
-        long[][] byTruth = new long[labels][];
-        Arrays.setAll(byTruth, truth -> Arrays.copyOfRange(count, truth * labels, (truth + 1) * labels));
-        return new ConfusionMatrix(byTruth);
+        return new ConfusionMatrix(labels, count);
     }
 
     /**

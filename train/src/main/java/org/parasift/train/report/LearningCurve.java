@@ -13,7 +13,6 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.CrossValidator;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
@@ -69,6 +68,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
     public static LearningCurve of(Corpus corpus, Split split, Learner learner, long seed) {
         List<String> labels = corpus.labels();
         int folds = Math.min(FOLDS, split.folds());
+        boolean spam = labels.size() == 2 && labels.contains("spam");
         List<Point> points = new ArrayList<>();
         List<Prediction> half = List.of();
         List<Prediction> all = List.of();
@@ -82,13 +82,12 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
                 all = CrossValidator.DEFAULT.predictions(
                         folds,
                         fold -> CrossValidator.Fold.decided(learner.fit(train.get(fold)), labels, split.test(fold)));
-                points.add(point(labels, corpus, all, train));
+                points.add(point(Scores.of(labels, all, 1), spam, train));
             }
         }
         Optional<PairedComparison> doubling = half.isEmpty() || all.isEmpty()
                 ? Optional.empty()
                 : Optional.of(PairedComparison.of(labels, half, all, SamplingUnits.of(corpus), seed));
-        boolean spam = labels.size() == 2 && labels.contains("spam");
         return new LearningCurve(spam ? "F1 of spam" : "macro F1", folds, points, doubling);
     }
 
@@ -112,14 +111,12 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
                 : change + ", which is not significant: it is unclear whether more data would help.";
     }
 
-    private static Point point(List<String> labels, Corpus corpus, List<Prediction> scored, List<List<Example>> train) {
+    private static Point point(Scores scores, boolean spam, List<List<Example>> train) {
         long articles =
                 train.stream().mapToLong(part -> Example.byArticle(part).size()).sum();
         long rows = train.stream().mapToLong(List::size).sum();
-        Scores scores = Evaluation.of(labels, corpus, scored).scores();
-        boolean spam = labels.size() == 2 && labels.contains("spam");
         Scores.Interval interval =
-                scores.intervals().getOrDefault(spam ? "f1 spam" : "macroF1", new Scores.Interval(0, 1));
+                scores.intervals().getOrDefault(spam ? "f1 spam" : "macroF1", Scores.Interval.UNKNOWN);
         double score = spam ? scores.label("spam").f1() : scores.macroF1();
         return new Point(articles / train.size(), rows / train.size(), score, interval.low(), interval.high());
     }
