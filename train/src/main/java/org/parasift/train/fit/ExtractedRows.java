@@ -13,9 +13,7 @@ import java.util.stream.Stream;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 
 /**
  * Labelled rows whose features are extracted once and reused to train on different subsets, such as cross-validation
@@ -100,7 +98,7 @@ public final class ExtractedRows {
         for (String label : labels(examples)) {
             String words = WORD_BREAK.matcher(label).replaceAll(" ").strip();
             if (words.length() > 1) {
-                rows.add(new Example(Article.of("label " + label, List.of(words)), 0, label, "", Sure.YES, "", 0));
+                rows.add(Example.ofText("label " + label, words, label, ""));
             }
         }
         return rows;

@@ -2,6 +2,7 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,32 @@ final class FeatureMatrix {
         this.value = value;
         this.keys = keys;
         this.weight = weight;
+    }
+
+    /** The features of a row, the index of its label and the weight of its loss. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Row(int[] columns, float[] values, int label, float weight) {}
+
+    /** Copies rows that are each an article of their own. The key of a column is its number. */
+    static FeatureMatrix of(List<String> labels, List<Row> rows, int columns) {
+        int[] start = new int[rows.size() + 1];
+        for (int r = 0; r < rows.size(); r++) {
+            start[r + 1] = Math.addExact(start[r], rows.get(r).columns.length);
+        }
+        int[] column = new int[start[rows.size()]];
+        float[] value = new float[column.length];
+        float[] weight = new float[rows.size()];
+        for (int r = 0; r < weight.length; r++) {
+            Row row = rows.get(r);
+            System.arraycopy(row.columns, 0, column, start[r], row.columns.length);
+            System.arraycopy(row.values, 0, value, start[r], row.columns.length);
+            weight[r] = row.weight;
+        }
+        int[] label = rows.stream().mapToInt(Row::label).toArray();
+        int[] group = IntStream.range(0, rows.size()).toArray();
+        long[] keys = IntStream.range(0, columns).asLongStream().toArray();
+        boolean weighted = rows.stream().anyMatch(row -> row.weight != 1);
+        return new FeatureMatrix(labels, label, group, start, column, value, keys, weighted ? weight : null);
     }
 
     int size() {

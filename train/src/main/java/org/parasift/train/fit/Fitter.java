@@ -1,16 +1,13 @@
 package org.parasift.train.fit;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.io.Resources;
 import org.tribuo.Tribuo;
 
 /**
@@ -40,15 +37,8 @@ public final class Fitter {
 
     /** {@return the versions of Parasift and Tribuo as manifest entries} */
     public static SortedMap<String, String> versions() {
-        Properties own = new Properties();
-        try (InputStream in = Fitter.class.getResourceAsStream("/org/parasift/train/version.properties")) {
-            if (in != null) {
-                own.load(in);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        String version = own.getProperty("version", "unknown");
+        String properties = Resources.text(Fitter.class, "/org/parasift/train/version.properties");
+        String version = properties.substring("version=".length()).strip();
         return new TreeMap<>(Map.of("version.parasift", version, "version.tribuo", Tribuo.VERSION));
     }
 }

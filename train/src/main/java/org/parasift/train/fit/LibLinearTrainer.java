@@ -39,25 +39,23 @@ final class LibLinearTrainer {
                 spec.loss() == TrainerSpec.LibLinear.Loss.SVM ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;
         Parameter parameter = new Parameter(solver, spec.cost(), spec.eps(), MAX_ITERATIONS, EPSILON_TUBE);
         parameter.setRandom(new Random(new SplittableRandom(seed).split().nextLong()));
-        int labels = rows.labels.size();
+        int[] labels = IntStream.range(0, rows.labels.size()).toArray();
         if (spec.balanced()) {
-            parameter.setWeights(rows.balance(), IntStream.range(0, labels).toArray());
+            parameter.setWeights(rows.balance(), labels);
         }
         Linear.disableDebugOutput();
-        return weights(
-                Linear.train(problem(rows), parameter),
-                IntStream.range(0, labels).toArray(),
-                rows.columns());
+        return weights(Linear.train(problem(rows), parameter), labels, rows.columns());
     }
 
     /** Reads a trained model's weights; {@code ids} holds LibLinear's number for each label. */
     static LinearFit weights(Model model, int[] ids, int columns) {
         List<Integer> order = Arrays.stream(model.getLabels()).boxed().toList();
+        int[] places = Arrays.stream(ids).map(order::indexOf).toArray();
         double[] weights = model.getFeatureWeights();
         // Two labels share one vector, in favour of LibLinear's first label, except with the Crammer-Singer solver.
         int vectors = weights.length / (columns + 1);
-        return LinearFit.of(Link.ONE_VS_REST, ids.length, columns, (label, column) -> {
-            int place = order.indexOf(ids[label]);
+        return new LinearFit(Link.ONE_VS_REST, ids.length, columns, (column, label) -> {
+            int place = places[label];
             return vectors > 1 ? weights[column * vectors + place] : place == 0 ? weights[column] : -weights[column];
         });
     }

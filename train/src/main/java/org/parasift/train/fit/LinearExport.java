@@ -19,16 +19,15 @@ final class LinearExport {
     private LinearExport() {}
 
     /** Returns the exported model, without the features whose weights are all 0. */
-    static Model model(LinearScorer fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
-        List<String> labels = extracted.rows().labels;
-        int count = labels.size();
+    static Model model(LinearFit fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
+        int count = fitted.labels();
         long[] all = extracted.rows().keys;
         int[] kept = IntStream.range(0, all.length)
-                .filter(column -> hasWeight(fitted, column, count))
+                .filter(column -> hasWeight(fitted, column))
                 .toArray();
         return LinearModels.of(
                 recipe,
-                labels,
+                extracted.rows().labels,
                 fitted.link(),
                 fitted.biases(),
                 kept.length == all.length
@@ -38,8 +37,8 @@ final class LinearExport {
                 extracted.idf().map(idf -> Knowledge.NONE.with(idf)).orElse(Knowledge.NONE));
     }
 
-    private static boolean hasWeight(LinearScorer fitted, int column, int labels) {
-        for (int label = 0; label < labels; label++) {
+    private static boolean hasWeight(LinearFit fitted, int column) {
+        for (int label = 0; label < fitted.labels(); label++) {
             if (fitted.weight(column, label) != 0) {
                 return true;
             }
@@ -53,7 +52,7 @@ final class LinearExport {
      * @throws ParityException if one differs by more than the tolerance
      */
     static void requireParity(
-            LinearScorer fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
+            LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
         int[] bounds = FeatureMatrix.parts(rows.group);
         IntStream.range(0, bounds.length - 1).parallel().forEach(p -> {

@@ -3,60 +3,40 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import org.parasift.classify.Link;
 
-/** A trained linear model with its weights in one table. */
-final class LinearFit implements LinearScorer {
-    final Link link;
-
-    /** The bias of each label. */
-    final double[] bias;
-
-    /** The weights by {@link FeatureMatrix} column, then by label. */
-    final double[] weights;
-
-    LinearFit(Link link, double[] bias, double[] weights) {
-        this.link = link;
-        this.bias = bias;
-        this.weights = weights;
-    }
-
-    /** A table of weights in which the column after the last feature holds the bias. */
+/**
+ * A trained linear model. Scores are {@code bias + sum of value * weight}, and the link gives probabilities. The weights
+ * stay in the trainer's layout: for 20 labels and 1.4 million features, a copy as doubles would take 224 MB.
+ */
+record LinearFit(Link link, int labels, int columns, Table table) {
+    /** The weights by {@link FeatureMatrix} column and label. The column after the last feature holds the bias. */
     interface Table {
-        double weight(int label, int column);
+        double weight(int column, int label);
     }
 
-    static LinearFit of(Link link, int labels, int columns, Table table) {
-        double[] bias = new double[labels];
-        double[] weights = new double[Math.multiplyExact(columns, labels)];
-        Arrays.setAll(bias, label -> table.weight(label, columns));
-        Arrays.setAll(weights, i -> table.weight(i % labels, i / labels));
-        return new LinearFit(link, bias, weights);
+    double weight(int column, int label) {
+        return table.weight(column, label);
     }
 
-    /** Returns a scorer as a table, copying its weights unless it is one already. */
-    static LinearFit of(LinearScorer scorer, int columns) {
-        if (scorer instanceof LinearFit fit) {
-            return fit;
+    /** Returns a new array with the bias of each label. */
+    double[] biases() {
+        double[] biases = new double[labels];
+        Arrays.setAll(biases, label -> weight(columns, label));
+        return biases;
+    }
+
+    double[] scores(FeatureMatrix rows, int row) {
+        double[] scores = biases();
+        for (int i = rows.start[row]; i < rows.start[row + 1]; i++) {
+            for (int l = 0; l < scores.length; l++) {
+                scores[l] += rows.value[i] * weight(rows.column[i], l);
+            }
         }
-        double[] bias = scorer.biases();
-        return of(
-                scorer.link(),
-                bias.length,
-                columns,
-                (label, column) -> column == columns ? bias[label] : scorer.weight(column, label));
+        return scores;
     }
 
-    @Override
-    public Link link() {
-        return link;
-    }
-
-    @Override
-    public double[] biases() {
-        return bias.clone();
-    }
-
-    @Override
-    public double weight(int column, int label) {
-        return weights[column * bias.length + label];
+    double[] probabilities(FeatureMatrix rows, int row) {
+        double[] probabilities = scores(rows, row);
+        link.apply(probabilities);
+        return probabilities;
     }
 }

@@ -9,10 +9,10 @@ final class LinearTrainer {
     private LinearTrainer() {}
 
     /** The weights of a trained model and the manifest entries that describe its training. */
-    record Trained(LinearScorer fit, SortedMap<String, String> provenance) {}
+    record Trained(LinearFit fit, SortedMap<String, String> provenance) {}
 
     static LinearFit train(TrainerSpec spec, FeatureMatrix rows, long seed) {
-        return LinearFit.of(trained(spec, rows, seed).fit(), rows.columns());
+        return trained(spec, rows, seed).fit();
     }
 
     static Trained trained(TrainerSpec spec, FeatureMatrix rows, long seed) {

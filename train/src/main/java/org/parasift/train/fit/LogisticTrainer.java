@@ -1,6 +1,5 @@
 package org.parasift.train.fit;
 
-import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
@@ -16,7 +15,7 @@ import org.parasift.classify.Link;
 final class LogisticTrainer {
     private LogisticTrainer() {}
 
-    static LinearScorer train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
+    static LinearFit train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
         int labels = rows.labels.size();
         SolverMatrix matrix = new SolverMatrix(rows);
         Descent descent = labels == 2 ? new BinaryDescent(spec, matrix) : new MultinomialDescent(spec, matrix, labels);
@@ -33,29 +32,11 @@ final class LogisticTrainer {
                 descent.step(row, rows.label[row]);
             }
         }
-        int[] columns = IntStream.range(0, rows.columns()).map(matrix::column).toArray();
-        return new Solution(descent.weights(), columns, matrix.columns(), labels);
-    }
-
-    /** Keeps the solver's layout: for 20 labels and 1.4 million features, a table of doubles would take 224 MB. */
-    @SuppressWarnings("ArrayRecordComponent") // private and never compared
-    private record Solution(Descent.Weights weights, int[] columns, int biasColumn, int labels)
-            implements LinearScorer {
-        @Override
-        public Link link() {
-            return Link.SOFTMAX;
-        }
-
-        @Override
-        public double[] biases() {
-            double[] biases = new double[labels];
-            Arrays.setAll(biases, label -> weights.of(biasColumn, label));
-            return biases;
-        }
-
-        @Override
-        public double weight(int column, int label) {
-            return weights.of(columns[column], label);
-        }
+        int[] columns = IntStream.rangeClosed(0, rows.columns())
+                .map(column -> column < rows.columns() ? matrix.column(column) : matrix.columns())
+                .toArray();
+        LinearFit.Table weights = descent.weights();
+        return new LinearFit(
+                Link.SOFTMAX, labels, rows.columns(), (column, label) -> weights.weight(columns[column], label));
     }
 }

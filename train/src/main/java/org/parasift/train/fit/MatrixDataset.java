@@ -3,13 +3,13 @@ package org.parasift.train.fit;
 import com.oracle.labs.mlrg.olcut.provenance.ListProvenance;
 import com.oracle.labs.mlrg.olcut.provenance.Provenance;
 import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tribuo.CategoricalInfo;
 import org.tribuo.Dataset;
@@ -56,41 +56,22 @@ final class MatrixDataset extends Dataset<Label> {
         }
         List<String> labels = labelsOf(dataset.getOutputs());
         ImmutableFeatureMap ids = dataset.getFeatureIDMap();
-        int rows = dataset.size();
-        int entries = 0;
+        List<FeatureMatrix.Row> rows = new ArrayList<>();
         for (Example<Label> example : dataset) {
-            entries = Math.addExact(entries, example.size());
-        }
-        int[] label = new int[rows];
-        int[] start = new int[rows + 1];
-        int[] column = new int[entries];
-        float[] value = new float[entries];
-        float[] weight = new float[rows];
-        boolean weighted = false;
-        int row = 0;
-        int size = 0;
-        for (Example<Label> example : dataset) {
+            int[] columns = new int[example.size()];
+            float[] values = new float[columns.length];
+            int size = 0;
             for (Feature feature : example) {
                 int id = ids.getID(feature.getName());
                 if (id >= 0) {
-                    column[size] = id;
-                    value[size++] = (float) feature.getValue();
+                    columns[size] = id;
+                    values[size++] = (float) feature.getValue();
                 }
             }
-            label[row] = labels.indexOf(example.getOutput().getLabel());
-            weight[row] = example.getWeight();
-            weighted |= weight[row] != 1;
-            start[++row] = size;
+            int label = labels.indexOf(example.getOutput().getLabel());
+            rows.add(new FeatureMatrix.Row(Arrays.copyOf(columns, size), values, label, example.getWeight()));
         }
-        return new FeatureMatrix(
-                labels,
-                label,
-                IntStream.range(0, rows).toArray(),
-                start,
-                Arrays.copyOf(column, size),
-                Arrays.copyOf(value, size),
-                IntStream.range(0, ids.size()).asLongStream().toArray(),
-                weighted ? weight : null);
+        return FeatureMatrix.of(labels, rows, ids.size());
     }
 
     /** Returns the names of labels in the order that matrices and fits use. */

@@ -34,7 +34,9 @@ final class NaiveBayesTrainer {
                 weights[at + l] -= mean;
             }
         }
-        return new LinearFit(Link.SOFTMAX, new double[labels], weights);
+        int columns = weights.length / labels;
+        return new LinearFit(
+                Link.SOFTMAX, labels, columns, (c, label) -> c < columns ? weights[c * labels + label] : 0);
     }
 
     /** Replaces one label's sums, stored at every {@code step}-th index, with log frequencies. */

@@ -60,24 +60,24 @@ final class OneVsRest {
         /** The fitted model, whose scores are margins. */
         LinearFit fit() {
             int labels = rows.labels.size();
-            double[] bias = new double[labels];
-            double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
+            int columns = rows.columns();
+            double[] weights = new double[Math.multiplyExact(columns + 1, labels)];
             for (int p = 0; p < solvers.length; p++) {
                 double[] shared = solvers[p].weights;
                 double[] own = solvers[p].groupWeights();
                 int label = solvers.length == 1 ? 1 : p;
-                for (int c = 0; c < rows.columns(); c++) {
+                for (int c = 0; c < columns; c++) {
                     weights[c * labels + label] = packed.weight(c, shared, own);
                 }
-                bias[label] = solvers[p].bias();
+                weights[columns * labels + label] = solvers[p].bias();
             }
             if (solvers.length == 1) {
                 for (int i = 0; i < weights.length; i += 2) {
                     weights[i] = -weights[i + 1];
                 }
-                bias[0] = -bias[1];
             }
-            return new LinearFit(Link.ONE_VS_REST, bias, weights);
+            return new LinearFit(
+                    Link.ONE_VS_REST, labels, columns, (column, label) -> weights[column * labels + label]);
         }
     }
 

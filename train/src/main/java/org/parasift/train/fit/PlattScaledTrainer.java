@@ -2,11 +2,12 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Link;
 
 /**
@@ -25,38 +26,32 @@ final class PlattScaledTrainer {
         int labels = rows.labels.size();
         Optional<OneVsRest.Solved> solved = new OneVsRest(rows, spec, seed).solve();
         LinearFit fitted = solved.map(OneVsRest.Solved::fit).orElseGet(() -> LibLinearTrainer.train(spec, rows, seed));
-        double[] @Nullable [] margins =
+        SortedMap<Integer, double[]> margins =
                 heldOut(rows, seed, fitted, left -> solved.flatMap(answer -> answer.without(left))
                         .<IntFunction<double[]>>map(part -> part::scores)
                         .orElseGet(() -> without(left, spec, rows, seed)));
-        double[] slope = new double[labels];
-        double[] intercept = new double[labels];
-        int[] held =
-                IntStream.range(0, rows.size()).filter(r -> margins[r] != null).toArray();
-        for (int l = 0; l < labels; l++) {
-            boolean[] truth = new boolean[held.length];
-            double[] margin = new double[held.length];
-            for (int i = 0; i < held.length; i++) {
-                double[] of = margins[held[i]];
-                truth[i] = rows.label[held[i]] == l;
-                margin[i] = of == null ? 0 : of[l];
-            }
-            double[] line = PlattScaling.line(margin, truth);
-            slope[l] = line[0];
-            intercept[l] = line[1];
-        }
+        double[][] lines = new double[labels][];
+        Arrays.setAll(lines, label -> line(margins, rows, label));
         if (labels == 2) {
             // The margins are opposite, so the second curve follows from the first exactly.
-            slope[1] = slope[0];
-            intercept[1] = -intercept[0];
+            lines[1] = new double[] {lines[0][0], -lines[0][1]};
         }
-        double[] bias = new double[labels];
-        double[] weights = fitted.weights; // changed in place: with many labels a copy would need much memory
-        for (int i = 0; i < weights.length; i++) {
-            weights[i] *= slope[i % labels];
+        int columns = rows.columns();
+        return new LinearFit(Link.ONE_VS_REST, labels, columns, (column, label) -> {
+            double scaled = lines[label][0] * fitted.weight(column, label);
+            return column < columns ? scaled : scaled + lines[label][1];
+        });
+    }
+
+    /** Fits the slope and intercept of one label to the margins of the held-out rows. */
+    private static double[] line(SortedMap<Integer, double[]> margins, FeatureMatrix rows, int label) {
+        boolean[] truth = new boolean[margins.size()];
+        int i = 0;
+        for (int row : margins.keySet()) {
+            truth[i++] = rows.label[row] == label;
         }
-        Arrays.setAll(bias, l -> slope[l] * fitted.bias[l] + intercept[l]);
-        return new LinearFit(Link.ONE_VS_REST, bias, weights);
+        return PlattScaling.line(
+                margins.values().stream().mapToDouble(of -> of[label]).toArray(), truth);
     }
 
     /** Returns the margins of any row under a LibLinear model trained without the held-out rows. */
@@ -67,18 +62,18 @@ final class PlattScaledTrainer {
         return row -> part.scores(rows, row);
     }
 
-    /** Returns the margins of held-out rows under a model trained without their article; null for rows not held out. */
-    private static double[] @Nullable [] heldOut(
+    /** Returns, by row, the margins of the held-out rows under a model trained without their article. */
+    private static SortedMap<Integer, double[]> heldOut(
             FeatureMatrix rows, long seed, LinearFit fitted, Function<boolean[], IntFunction<double[]>> without) {
         int begin = new SplittableRandom(seed).nextInt(FOLDS);
         int[] fold = folds(rows, rows.group, begin);
         if (!everyLabelIsInEveryTraining(rows, fold)) {
             fold = folds(rows, IntStream.range(0, rows.size()).toArray(), begin);
         }
-        double[] @Nullable [] margins = new double[rows.size()][];
+        SortedMap<Integer, double[]> margins = new TreeMap<>();
         if (!everyLabelIsInEveryTraining(rows, fold)) {
             // A label has one or two rows, so nothing can be held out: margins on the training rows are used.
-            Arrays.setAll(margins, r -> fitted.scores(rows, r));
+            IntStream.range(0, rows.size()).forEach(r -> margins.put(r, fitted.scores(rows, r)));
             return margins;
         }
         int tried = Arrays.stream(rows.support()).min().orElse(0) >= ENOUGH_FOR_ONE_FOLD ? 1 : FOLDS;
@@ -88,11 +83,7 @@ final class PlattScaledTrainer {
                 left[r] = fold[r] == f;
             }
             IntFunction<double[]> part = without.apply(left);
-            for (int r = 0; r < left.length; r++) {
-                if (left[r]) {
-                    margins[r] = part.apply(r);
-                }
-            }
+            IntStream.range(0, left.length).filter(r -> left[r]).forEach(r -> margins.put(r, part.apply(r)));
         }
         return margins;
     }

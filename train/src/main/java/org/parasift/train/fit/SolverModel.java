@@ -39,7 +39,7 @@ import org.tribuo.provenance.ModelProvenance;
 public final class SolverModel extends Model<Label> {
     private static final int VERSION = 0;
 
-    private final LinearScorer fit;
+    private final LinearFit fit;
     private final List<String> labels;
 
     /** Replaces the superclass's feature map, which would take longer to build than the model takes to train. */
@@ -50,14 +50,14 @@ public final class SolverModel extends Model<Label> {
             ModelProvenance provenance,
             Supplier<ImmutableFeatureMap> features,
             ImmutableOutputInfo<Label> outputs,
-            LinearScorer fit) {
+            LinearFit fit) {
         super(name, provenance, new ImmutableFeatureMap(List.<VariableInfo>of()), outputs, true);
         this.fit = fit;
         this.labels = MatrixDataset.labelsOf(outputs.getDomain());
         this.features = features;
     }
 
-    LinearScorer fit() {
+    LinearFit fit() {
         return fit;
     }
 
@@ -133,7 +133,7 @@ public final class SolverModel extends Model<Label> {
         DenseMatrix weights = new DenseMatrix(labels.size(), ids.size() + 1);
         for (int l = 0; l < labels.size(); l++) {
             for (int id = 0; id <= ids.size(); id++) {
-                weights.set(l, id, id < ids.size() ? fit.weight(id, l) : fit.biases()[l]);
+                weights.set(l, id, fit.weight(id, l));
             }
         }
         VectorNormalizer link = fit.link() == Link.SOFTMAX ? new ExpNormalizer() : new SigmoidNormalizer();
@@ -165,11 +165,11 @@ public final class SolverModel extends Model<Label> {
         ModelDataCarrier<Label> metadata = (ModelDataCarrier<Label>) ModelDataCarrier.deserialize(proto.getMetadata());
         DenseMatrix weights = ((LinearParameters) Parameters.deserialize(proto.getParams())).getWeightMatrix();
         boolean softmax = VectorNormalizer.deserialize(proto.getNormalizer()) instanceof ExpNormalizer;
-        LinearFit fit = LinearFit.of(
+        LinearFit fit = new LinearFit(
                 softmax ? Link.SOFTMAX : Link.ONE_VS_REST,
                 metadata.outputDomain().size(),
                 metadata.featureDomain().size(),
-                weights::get);
+                (column, label) -> weights.get(label, column));
         return new SolverModel(
                 metadata.name(), metadata.provenance(), metadata::featureDomain, metadata.outputDomain(), fit);
     }

@@ -62,7 +62,7 @@ public final class SolverTrainer implements Trainer<Label> {
             trainer = getProvenance();
             invocations++;
         }
-        LinearScorer fit = solve(TrainerSpec.parse(solver), MatrixDataset.matrixOf(examples), seed);
+        LinearFit fit = solve(TrainerSpec.parse(solver), MatrixDataset.matrixOf(examples), seed);
         ModelProvenance provenance = new ModelProvenance(
                 SolverModel.class.getName(),
                 OffsetDateTime.now(ZoneOffset.UTC),
@@ -81,7 +81,7 @@ public final class SolverTrainer implements Trainer<Label> {
         return () -> features;
     }
 
-    private static LinearScorer solve(TrainerSpec spec, FeatureMatrix rows, long seed) {
+    private static LinearFit solve(TrainerSpec spec, FeatureMatrix rows, long seed) {
         if (spec instanceof TrainerSpec.Logistic logistic) {
             return LogisticTrainer.train(logistic, rows, seed);
         }

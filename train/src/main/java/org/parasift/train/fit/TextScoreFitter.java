@@ -83,13 +83,13 @@ public final class TextScoreFitter {
         double[] rarity = byRarity ? some.rarity() : new double[0];
         LinearFit fitted = LinearTrainer.train(trainer, byRarity ? some.times(rarity) : some, seed);
         // Log-odds are the difference of two softmax scores, or half the difference of two one-vs-rest scores.
-        double part = fitted.link == Link.ONE_VS_REST ? 0.5 : 1;
+        double part = fitted.link() == Link.ONE_VS_REST ? 0.5 : 1;
         double[] weights = new double[rows.columns()];
         for (int c = 0; c < weights.length; c++) {
-            double difference = fitted.weights[2 * c + 1] - fitted.weights[2 * c];
+            double difference = fitted.weight(c, 1) - fitted.weight(c, 0);
             weights[c] = part * difference * (byRarity ? rarity[c] : 1);
         }
-        return new Score(name, part * (fitted.bias[1] - fitted.bias[0]), rows.keys, weights);
+        return new Score(name, part * (fitted.biases()[1] - fitted.biases()[0]), rows.keys, weights);
     }
 
     /** A trained score, to be combined with others by {@link TextScoreFitter#together}. */

@@ -184,10 +184,8 @@ public final class TrainerConfig {
                 messages.add(line);
             }
         }
-        InputException failure =
-                new InputException(file.toString(), 0, action + ": " + String.join(": ", messages), expected);
-        failure.initCause(cause);
-        return failure;
+        return new InputException(file.toString(), 0, action + ": " + String.join(": ", messages), expected)
+                .causedBy(cause);
     }
 
     /** Returns the trainer's class and the file name, without directories. */

@@ -43,7 +43,8 @@ final class TribuoExport {
     static LinearFit linear(Model<Label> model, MatrixDataset dataset, TrainerConfig config) {
         FeatureMatrix rows = MatrixDataset.matrixOf(dataset);
         LinearFit fit = weights(model, rows, config);
-        if (!Arrays.stream(fit.weights).allMatch(weight -> Float.isFinite((float) weight))) {
+        if (!IntStream.range(0, fit.columns() * fit.labels())
+                .allMatch(i -> Float.isFinite((float) fit.weight(i / fit.labels(), i % fit.labels())))) {
             throw config.notExportable("training diverged to infinite weights");
         }
         requireParity(model, dataset, rows.labels, row -> fit.probabilities(rows, row));
@@ -55,12 +56,12 @@ final class TribuoExport {
                 .mapToInt(label -> model.getOutputIDInfo().getID(new Label(label)))
                 .toArray();
         if (model instanceof SolverModel own) {
-            return LinearFit.of(own.fit(), rows.columns());
+            return own.fit();
         }
         if (model instanceof LinearSGDModel sgd) {
             DenseMatrix weights = sgd.getWeightsCopy();
             Link link = model.generatesProbabilities() ? Link.SOFTMAX : Link.ONE_VS_REST;
-            return LinearFit.of(link, ids.length, rows.columns(), (label, column) -> weights.get(ids[label], column));
+            return new LinearFit(link, ids.length, rows.columns(), (column, label) -> weights.get(ids[label], column));
         }
         if (model instanceof LibLinearClassificationModel library) {
             return LibLinearTrainer.weights(library.getInnerModels().get(0), ids, rows.columns());

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
-import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Page;
@@ -125,26 +124,17 @@ public final class CorpusDataSource implements DataSource<Label> {
 
     @Override
     public Iterator<Example<Label>> iterator() {
-        Iterator<org.parasift.train.corpus.Example> remaining = rows.iterator();
-        return new Iterator<>() {
-            private final Page page = new Page();
-            private @Nullable Article open;
+        Page page = new Page();
+        return IntStream.range(0, rows.size()).mapToObj(r -> example(r, page)).iterator();
+    }
 
-            @Override
-            public boolean hasNext() {
-                return remaining.hasNext();
-            }
-
-            @Override
-            public Example<Label> next() {
-                var row = remaining.next();
-                if (!row.article().equals(open)) {
-                    open = row.article();
-                    page.open(open, extractor.tokenizer());
-                }
-                return example(new Label(row.label()), extractor, page, row.paragraph());
-            }
-        };
+    /** Converts a row. The page must have been used for the row before it. */
+    private Example<Label> example(int r, Page page) {
+        var row = rows.get(r);
+        if (r == 0 || !row.article().equals(rows.get(r - 1).article())) {
+            page.open(row.article(), extractor.tokenizer());
+        }
+        return example(new Label(row.label()), extractor, page, row.paragraph());
     }
 
     @Override

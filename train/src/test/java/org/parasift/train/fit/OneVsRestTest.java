@@ -40,8 +40,9 @@ class OneVsRestTest {
         for (Weighting weighting : List.of(Weighting.BINARY, LENGTH_ONE)) {
             FeatureMatrix rows = rows(FitterTest.rows(150, labels), weighting);
             TrainerSpec.LibLinear exact = spec(loss, cost, 1e-8, balanced);
-            double[] ours = new OneVsRest(rows, exact, 3).solve().orElseThrow().fit().weights;
-            double[] theirs = LibLinearTrainer.train(exact, rows, 3).weights;
+            double[] ours =
+                    weights(new OneVsRest(rows, exact, 3).solve().orElseThrow().fit());
+            double[] theirs = weights(LibLinearTrainer.train(exact, rows, 3));
             double largest = 0;
             for (double weight : theirs) {
                 largest = Math.max(largest, Math.abs(weight));
@@ -57,10 +58,10 @@ class OneVsRestTest {
     void theUsualToleranceComesAsNearAsLibLinears(String loss, int labels) {
         FeatureMatrix rows = rows(FitterTest.rows(300, labels), LENGTH_ONE);
         TrainerSpec.LibLinear usual = spec(loss, 1, 0.01, "no");
-        double[] answer = LibLinearTrainer.train(spec(loss, 1, 1e-8, "no"), rows, 3).weights;
-        double ours =
-                distance(new OneVsRest(rows, usual, 3).solve().orElseThrow().fit().weights, answer);
-        double theirs = distance(LibLinearTrainer.train(usual, rows, 3).weights, answer);
+        double[] answer = weights(LibLinearTrainer.train(spec(loss, 1, 1e-8, "no"), rows, 3));
+        double ours = distance(
+                weights(new OneVsRest(rows, usual, 3).solve().orElseThrow().fit()), answer);
+        double theirs = distance(weights(LibLinearTrainer.train(usual, rows, 3)), answer);
         assertThat(ours).isLessThan(Math.max(2 * theirs, 0.01));
     }
 
@@ -78,7 +79,7 @@ class OneVsRestTest {
         OneVsRest.Solved warm = all.without(left).orElseThrow();
         OneVsRest.Solved cold =
                 new OneVsRest(rows.subset(kept), exact, 3).solve().orElseThrow();
-        assertThat(distance(warm.fit().weights, cold.fit().weights)).isLessThan(1e-5);
+        assertThat(distance(weights(warm.fit()), weights(cold.fit()))).isLessThan(1e-5);
         LinearFit part = warm.fit();
         for (int r = 0; r < rows.size(); r++) {
             assertThat(warm.scores(r)).containsExactly(part.scores(rows, r), within(1e-9));
@@ -99,13 +100,14 @@ class OneVsRestTest {
             }
         }
         FeatureMatrix repeated = rows.subset(often.stream().mapToInt(r -> r).toArray());
-        double[] weighed = new OneVsRest(rows.weighing(weight), exact, 3)
+        double[] weighed = weights(new OneVsRest(rows.weighing(weight), exact, 3)
                 .solve()
                 .orElseThrow()
-                .fit()
-                .weights;
-        double[] twice = new OneVsRest(repeated, exact, 3).solve().orElseThrow().fit().weights;
-        double[] once = new OneVsRest(rows, exact, 3).solve().orElseThrow().fit().weights;
+                .fit());
+        double[] twice =
+                weights(new OneVsRest(repeated, exact, 3).solve().orElseThrow().fit());
+        double[] once =
+                weights(new OneVsRest(rows, exact, 3).solve().orElseThrow().fit());
         assertThat(distance(weighed, twice)).isLessThan(1e-5);
         assertThat(distance(weighed, once)).isGreaterThan(1e-2);
     }
@@ -123,7 +125,7 @@ class OneVsRestTest {
         FeatureMatrix rows = rows(few, Weighting.BINARY);
         TrainerSpec.LibLinear hard = spec("svm", 1e7, 1e-9, "no");
         assertThat(new OneVsRest(rows, hard, 1).solve()).isEqualTo(Optional.empty());
-        assertThat(LinearTrainer.train(hard, rows, 1).weights).hasSize(2 * rows.columns());
+        assertThat(weights(LinearTrainer.train(hard, rows, 1))).hasSize(2 * rows.columns());
         float[] weights = new float[rows.size()];
         Arrays.fill(weights, 2);
         assertThatThrownBy(() -> LinearTrainer.train(hard, rows.weighing(weights), 1))
@@ -217,5 +219,12 @@ class OneVsRestTest {
                 examples,
                 examples.stream().map(Example::label).distinct().sorted().toList(),
                 FeatureRecipe.texts().with(weighting).compile());
+    }
+
+    /** Returns the weights without the biases, by column and then by label. */
+    private static double[] weights(LinearFit fit) {
+        return IntStream.range(0, fit.columns() * fit.labels())
+                .mapToDouble(i -> fit.weight(i / fit.labels(), i % fit.labels()))
+                .toArray();
     }
 }

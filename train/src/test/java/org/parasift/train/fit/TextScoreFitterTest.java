@@ -44,7 +44,7 @@ class TextScoreFitterTest {
             WORDS.extract(page, 0, vector);
             score.score(vector, served);
             double[] chances = fitted.scores(rows, r);
-            fitted.link.apply(chances);
+            fitted.link().apply(chances);
             assertThat(served[0]).isCloseTo(Math.log(chances[1] / chances[0]), within(1e-4));
         }
     }
