@@ -13,12 +13,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.parasift.classify.WebPage;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Decompression;
 
@@ -102,10 +100,7 @@ public record LabelledPage(
                 records.add(convert.apply(json));
             }
         } catch (JsonProcessingException e) {
-            InputException failure =
-                    new InputException(file.toString(), number, "malformed JSON", "one object per line");
-            failure.initCause(e);
-            throw failure;
+            throw new InputException(file.toString(), number, "malformed JSON", "one object per line").causedBy(e);
         }
         return records;
     }
@@ -118,10 +113,7 @@ public record LabelledPage(
 
     /** Returns the text of each block. */
     public List<String> blocks() {
-        Article article = page.article();
-        return IntStream.range(0, article.paragraphs().size())
-                .mapToObj(article::text)
-                .toList();
+        return page.article().paragraphs().stream().map(page.article()::text).toList();
     }
 
     /** Returns whether each block is part of the ground truth. */

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.MarkupRows;
+import org.parasift.classify.WebPage;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.fit.TreeSpec;
@@ -48,7 +49,7 @@ public final class MarkupTraining {
             if (2 * found <= page.body().length()) {
                 continue;
             }
-            boolean[] ignored = ignored(page, rows, story);
+            boolean[] ignored = ignored(page, texts, rows, story);
             add(page, rows, story, i -> ignored[i] ? 0 : 1, i -> true);
             int[] body = IntStream.range(0, story.length)
                     .filter(i -> story[i] && rows.length(i) > 100)
@@ -75,20 +76,14 @@ public final class MarkupTraining {
     }
 
     private void add(LabelledPage source, SyntheticMarkup.Page changed) {
-        LabelledPage page = new LabelledPage(
-                source.id(),
-                source.site(),
-                source.language(),
-                HtmlText.page(source.id(), changed.html()),
-                source.body(),
-                source.optional(),
-                source.extras());
-        MarkupRows rows = MarkupRows.of(page.page());
-        boolean[] story = page.story();
-        boolean[] ignored = ignored(page, rows, story);
+        WebPage page = HtmlText.page(source.id(), changed.html());
+        MarkupRows rows = MarkupRows.of(page);
+        List<String> texts =
+                page.article().paragraphs().stream().map(page.article()::text).toList();
+        boolean[] story = WordGrams.label(texts, source.body());
+        boolean[] ignored = ignored(source, texts, rows, story);
         Set<String> real = new HashSet<>(source.blocks());
         double[] weights = new double[story.length];
-        List<String> texts = page.blocks();
         for (int i = 0; i < story.length; i++) {
             boolean added = !real.contains(texts.get(i));
             String words = added ? WordGrams.spaced(texts.get(i)) : "";
@@ -101,12 +96,11 @@ public final class MarkupTraining {
     }
 
     /** Returns the blocks that belong to the story although the ground truth omits them. */
-    private static boolean[] ignored(LabelledPage page, MarkupRows rows, boolean[] story) {
+    private static boolean[] ignored(LabelledPage page, List<String> blocks, MarkupRows rows, boolean[] story) {
         boolean[] ignored = rows.extras(story);
         Set<String> open = new HashSet<>();
         page.extras().forEach(text -> open.add(WordGrams.spaced(text)));
         page.optional().forEach(text -> open.add(WordGrams.spaced(text)));
-        List<String> blocks = page.blocks();
         // Further copies of a headline or caption are boilerplate.
         IntStream.range(0, story.length)
                 .filter(i -> ignored[i] || (story[i] && !open.isEmpty()))

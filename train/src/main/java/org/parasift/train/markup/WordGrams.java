@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** Compares extracted text with ground truth by word 4-grams. Case is ignored, and a Han or kana character is a word. */
@@ -106,12 +106,8 @@ public final class WordGrams {
     }
 
     private static List<String> words(String text) {
-        List<String> words = new ArrayList<>();
-        Matcher word = WORD.matcher(text.toLowerCase(Locale.ROOT).replace("\u00AD", ""));
-        while (word.find()) {
-            words.add(word.group());
-        }
-        return words;
+        String plain = text.toLowerCase(Locale.ROOT).replace("\u00AD", "");
+        return WORD.matcher(plain).results().map(MatchResult::group).toList();
     }
 
     private static Map<List<String>, Integer> grams(List<String> words) {

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.features.VectorTable;
 import org.parasift.text.Article;
@@ -21,7 +22,6 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.finetune.FineTuner;
@@ -84,23 +84,12 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .mapToObj(i -> story(boilerplate, i, examples.get(i)))
                 .toList();
         Split split = split(stories);
-        List<Scored> scored = CrossValidator.DEFAULT
-                .map(split.folds(), fold -> {
-                    ParagraphClassifier classifier =
-                            ParagraphClassifier.of(base.withTopicModel(fit(select(stories, split.train(fold)))));
-                    return select(examples, split.test(fold)).stream()
-                            .map(example -> new Scored(
-                                    fold,
-                                    example.onTopic(),
-                                    example.configure(classifier)
-                                            .topic(example.article())
-                                            .orElseThrow()
-                                            .probability()))
-                            .toList();
-                })
-                .stream()
-                .flatMap(List::stream)
-                .toList();
+        List<Scored> scored = new ArrayList<>();
+        CrossValidator.DEFAULT
+                .map(
+                        split.folds(),
+                        fold -> score(fold, select(stories, split.train(fold)), select(examples, split.test(fold))))
+                .forEach(scored::addAll);
         double[] thresholds = IntStream.range(0, split.folds())
                 .mapToDouble(fold -> threshold(scored, fold))
                 .toArray();
@@ -118,13 +107,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         manifest.put("topic.recall", Double.toString(recall));
         manifest.put("topic.seed", Long.toString(seed));
         manifest.put("topic.vectors", vectors.name());
-        manifest.put(
-                "topic.sha256",
-                Hashes.sha256(stories.stream()
-                        .map(story -> story.label() + " "
-                                + Hashes.sha256((story.title() + story.text()).getBytes(StandardCharsets.UTF_8)))
-                        .collect(Collectors.joining("\n"))
-                        .getBytes(StandardCharsets.UTF_8)));
+        String listing = stories.stream()
+                .map(story -> story.label() + " " + sha256(story.title() + story.text()))
+                .collect(Collectors.joining("\n"));
+        manifest.put("topic.sha256", sha256(listing));
         Model model = base.withManifest(manifest)
                 .withTopicModel(fit(stories).withThresholds(threshold(scored, -1), EVEN))
                 .withGolden(Fitter.GOLDEN);
@@ -137,27 +123,18 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .clean(example.article())
                 .text();
         TopicLabel label = example.onTopic() ? TopicLabel.GEOPOLITICS : TopicLabel.OTHER;
-        return new TopicArticle(
-                Integer.toString(index),
-                "",
-                "",
-                example.title(),
-                story.isBlank() ? example.article().text() : story,
-                label,
-                1);
+        String text = story.isBlank() ? example.article().text() : story;
+        return new TopicArticle(Integer.toString(index), "", "", example.title(), text, label, 1);
     }
 
     /** Creates stratified folds in which near-duplicate stories stay together. */
     private Split split(List<TopicArticle> stories) {
         List<Example> rows = stories.stream()
-                .map(story -> new Example(
-                        Article.of(story.id(), List.of(ParagraphSplitter.trim(story.text()))),
-                        0,
+                .map(story -> Example.ofText(
+                        story.id(),
+                        ParagraphSplitter.trim(story.text()),
                         story.label() == TopicLabel.OTHER ? OFF_TOPIC : ON_TOPIC,
-                        "",
-                        Sure.YES,
-                        "",
-                        0))
+                        ""))
                 .toList();
         List<Article> articles = rows.stream().map(Example::article).toList();
         Split split = Split.byText(new Corpus(name, name, true, articles, rows, new TreeMap<>(), 0), FOLDS, seed);
@@ -170,6 +147,16 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
             }
         }
         return split;
+    }
+
+    private List<Scored> score(int fold, List<TopicArticle> train, List<TopicExample> test) {
+        ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(fit(train)));
+        List<Scored> scored = new ArrayList<>();
+        for (TopicExample example : test) {
+            Topic topic = example.configure(classifier).topic(example.article()).orElseThrow();
+            scored.add(new Scored(fold, example.onTopic(), topic.probability()));
+        }
+        return scored;
     }
 
     private TopicModel fit(List<TopicArticle> stories) {
@@ -229,6 +216,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return rows.stream()
                 .map(row -> items.get(Integer.parseInt(row.article().id())))
                 .toList();
+    }
+
+    private static String sha256(String text) {
+        return Hashes.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static <T> int count(List<T> items, Predicate<T> test) {

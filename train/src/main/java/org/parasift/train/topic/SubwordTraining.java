@@ -7,6 +7,7 @@ import org.parasift.classify.SubwordWeights;
 import org.parasift.features.ArticleSubwords;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Lexicon;
+import org.parasift.features.Page;
 import org.parasift.features.VectorTable;
 
 /**
@@ -59,14 +60,12 @@ final class SubwordTraining {
     }
 
     SubwordWeights fit(List<TopicArticle> articles, long seed) {
-        TopicRegression regression = new TopicRegression(dimensions + concepts.size());
         float[] sums = new float[dimensions + concepts.size()];
-        regression.add(
-                articles, (page, title) -> row(subwords.count(page, title, paragraph -> true, table.subwords()), sums));
-        return fold(regression.fit(cost, seed));
+        return fold(TopicRegression.fit(articles, sums.length, (page, title) -> row(page, title, sums), cost, seed));
     }
 
-    private TopicRegression.Row row(FeatureVector counts, float[] sums) {
+    private TopicRegression.Row row(Page page, String title, float[] sums) {
+        FeatureVector counts = subwords.count(page, title, paragraph -> true, table.subwords());
         Arrays.fill(sums, 0);
         double squares = 0;
         for (int i = 0; i < counts.size(); i++) {

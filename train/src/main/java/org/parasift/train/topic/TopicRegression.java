@@ -26,23 +26,17 @@ final class TopicRegression {
     @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
     record Row(int[] columns, float[] values) {}
 
-    private final TwoClassRegression regression;
+    private TopicRegression() {}
 
-    TopicRegression(int columns) {
-        regression = new TwoClassRegression(columns);
-    }
-
-    /** Adds articles, given a function from an open article and its title to its features. */
-    void add(List<TopicArticle> articles, BiFunction<Page, String, Row> features) {
+    /** Returns one weight per column, given a function from an open article and its title to its features. */
+    static double[] fit(
+            List<TopicArticle> articles, int columns, BiFunction<Page, String, Row> features, double cost, long seed) {
+        TwoClassRegression regression = new TwoClassRegression(columns);
         Page page = new Page();
         for (TopicArticle article : articles) {
-            add(features.apply(open(article.text(), page), article.title()), article.label(), article.weight());
-            add(features.apply(open(lead(article.text()), page), ""), article.label(), article.weight() * LEAD_WEIGHT);
+            add(regression, features.apply(open(article.text(), page), article.title()), article);
+            add(regression, features.apply(open(lead(article.text()), page), ""), article.scaled(LEAD_WEIGHT));
         }
-    }
-
-    /** Returns one weight per column. */
-    double[] fit(double cost, long seed) {
         return regression.fit(cost, seed);
     }
 
@@ -62,12 +56,12 @@ final class TopicRegression {
         return text.substring(0, word.end());
     }
 
-    private void add(Row row, TopicLabel label, double weight) {
-        if (label == TopicLabel.BORDERLINE) {
-            regression.add(row.columns, row.values, true, weight * BORDERLINE_ON_TOPIC);
-            regression.add(row.columns, row.values, false, weight * BORDERLINE_OFF_TOPIC);
+    private static void add(TwoClassRegression regression, Row row, TopicArticle article) {
+        if (article.label() == TopicLabel.BORDERLINE) {
+            regression.add(row.columns, row.values, true, article.weight() * BORDERLINE_ON_TOPIC);
+            regression.add(row.columns, row.values, false, article.weight() * BORDERLINE_OFF_TOPIC);
         } else {
-            regression.add(row.columns, row.values, label == TopicLabel.GEOPOLITICS, weight);
+            regression.add(row.columns, row.values, article.label() == TopicLabel.GEOPOLITICS, article.weight());
         }
     }
 }

@@ -13,6 +13,7 @@ import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.features.VectorTable;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.io.Resources;
 
 /**
  * Trains a {@link TopicModel}: one logistic regression on words and one on pretrained vectors. The same data and seed give the
@@ -58,7 +59,7 @@ public final class TopicTraining {
         LANGUAGES.forEach(language -> all.addAll(balanced(inLanguage(articles, language))));
         SubwordWeights subwords =
                 SubwordTraining.forLargeData(VectorTable.builtIn()).fit(all, seed);
-        return new WordTraining(new WordGroups(WordGroups.resource()), 3)
+        return new WordTraining(new WordGroups(Resources.text(WordGroups.class, "word-groups.txt")), 3)
                 .fit(english, seed)
                 .withSubwords(subwords, LanguageIdentifier.ENGLISH, margins(MARGIN))
                 .withThresholds(THRESHOLD, REVIEW);

@@ -1,15 +1,10 @@
 package org.parasift.train.topic;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.FeatureVector;
@@ -68,14 +63,5 @@ final class WordGroups {
 
     boolean isCountry(long key) {
         return countries.contains(key);
-    }
-
-    /** Returns the groups for geopolitics. */
-    static String resource() {
-        try (InputStream in = Objects.requireNonNull(WordGroups.class.getResourceAsStream("word-groups.txt"))) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -39,12 +39,12 @@ final class WordTraining {
         if (idf.size() == 0) {
             return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
         }
-        TopicRegression regression = new TopicRegression(idf.size() + groups.size());
         int[] groupOf = IntStream.range(0, idf.size())
                 .map(i -> groups.groupOf(idf.key(i)))
                 .toArray();
-        regression.add(articles, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf));
-        double[] fitted = regression.fit(COST, seed);
+        int columns = idf.size() + groups.size();
+        double[] fitted = TopicRegression.fit(
+                articles, columns, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf), COST, seed);
         long[] keys = IntStream.range(0, idf.size()).mapToLong(idf::key).toArray();
         // Folding the group weights into the word weights keeps the groups out of the model file.
         double[] weights = IntStream.range(0, idf.size())
