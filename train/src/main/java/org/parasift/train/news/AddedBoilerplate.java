@@ -3,32 +3,21 @@ package org.parasift.train.news;
 import static org.parasift.train.news.DraftArticle.NOTICE;
 import static org.parasift.train.news.DraftArticle.added;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.DraftArticle.own;
-import static org.parasift.train.news.DraftArticle.spam;
+import static org.parasift.train.news.SyntheticParagraph.own;
+import static org.parasift.train.news.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /** Adds boilerplate that resembles story text to a {@link DraftArticle}, so that the model learns to drop it. */
-final class AddedBoilerplate {
+final class AddedBoilerplate extends DraftEditor {
     private static final Pattern PERSONAL = Pattern.compile("\\b(I|[Ww]e|[Yy]ou|[Mm]y|[Oo]ur)\\b");
     private static final Pattern ATTRIBUTED = Pattern.compile("\\b(said|says|told|wrote|added)\\b");
 
-    private final DraftArticle draft;
-    private final List<SyntheticParagraph> parts;
-    private final List<String> unused;
-    private final TextPool pool;
-    private final SplittableRandom random;
-
     AddedBoilerplate(DraftArticle draft) {
-        this.draft = draft;
-        this.parts = draft.parts;
-        this.unused = draft.unused;
-        this.pool = draft.pool;
-        this.random = draft.random;
+        super(draft);
     }
 
     /** Quotations from the rest of the story stand in for comments on its topic, if other lines mark them as comments. */
@@ -41,7 +30,7 @@ final class AddedBoilerplate {
         String name = draft.pick(Phrases.list("commenters"));
         String time = random.nextBoolean() ? draft.pick(Phrases.list("comment-times")) : "";
         String action = random.nextInt(named ? 2 : 4) == 0 ? draft.draw("comment-actions") : "";
-        List<String> quoted = new ArrayList<>(unused.stream()
+        List<String> quoted = new ArrayList<>(draft.unused.stream()
                 .filter(text -> PERSONAL.matcher(text).find()
                         && !ATTRIBUTED.matcher(text).find())
                 .map(text -> text.replaceAll("[\"“”]", ""))
@@ -53,7 +42,7 @@ final class AddedBoilerplate {
                 }
             }
             boolean quotes = named && headed && !quoted.isEmpty() && random.nextInt(4) == 0;
-            parts.add(added(quotes ? quoted.remove(0) : pool.comment()));
+            parts.add(added(quotes ? quoted.remove(0) : draft.pool.comment()));
             if (!action.isEmpty()) {
                 parts.add(spam(action));
             }
@@ -64,7 +53,7 @@ final class AddedBoilerplate {
         for (int left = 1 + random.nextInt(2); left > 0; left--) {
             parts.add(
                     random.nextInt(4) > 0 ? parts.size() : random.nextInt(parts.size()),
-                    SyntheticParagraph.spam(pool.notice(), NOTICE));
+                    SyntheticParagraph.spam(draft.pool.notice(), NOTICE));
         }
     }
 
@@ -98,7 +87,7 @@ final class AddedBoilerplate {
         List<SyntheticParagraph> block = new ArrayList<>();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
             String other = random.nextBoolean()
-                    ? pool.notice()
+                    ? draft.pool.notice()
                     : draft.pick(draft.pick(draft.articles)).text();
             block.add(spam(ofStory ? parts.get(parts.size() - i).text() : other));
         }
@@ -116,7 +105,7 @@ final class AddedBoilerplate {
     void errorPage() {
         parts.clear();
         for (int left = random.nextBoolean() ? 0 : random.nextInt(8); left > 0; left--) {
-            parts.add(spam(pool.siteLine()));
+            parts.add(spam(draft.pool.siteLine()));
         }
         if (random.nextInt(4) > 0) {
             parts.add(spam(draft.draw("error-titles")));
@@ -124,7 +113,7 @@ final class AddedBoilerplate {
         for (int left = random.nextInt(5) + (parts.isEmpty() ? 1 : 0); left > 0; left--) {
             parts.add(spam(
                     random.nextBoolean()
-                            ? pool.written(WrittenTexts.ERRORS, "error-lines")
+                            ? draft.pool.written(WrittenTexts.ERRORS, "error-lines")
                             : draft.draw("error-lines")
                                     + (random.nextBoolean() ? "" : " " + draft.draw("error-lines"))));
         }

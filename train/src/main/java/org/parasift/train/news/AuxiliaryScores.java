@@ -9,7 +9,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.features.FeatureExtractor;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
@@ -124,8 +123,7 @@ final class AuxiliaryScores {
 
     /** Makes a line an article of its own, so that sampling it does not require tokenizing its whole page. */
     private Example alone(String text, boolean positive) {
-        Article article = Article.of(Integer.toString(rows.size()), List.of(text));
-        return new Example(article, 0, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "", Sure.YES, "", 0);
+        return Example.ofText(Integer.toString(rows.size()), text, positive ? NewsData.SPAM : NewsData.ON_TOPIC, "");
     }
 
     /** Fits a score on the rows added since the last call. */

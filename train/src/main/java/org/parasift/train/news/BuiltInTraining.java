@@ -161,9 +161,8 @@ public final class BuiltInTraining {
         NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite);
         List<Prediction> heldOut =
                 bySite.predictions().stream().map(decisions::applyTo).toList();
-        List<Prediction> unselected = heldOut.stream()
-                .filter(prediction ->
-                        !data.chosen().contains(prediction.example().article().id()))
+        List<Prediction> unselected = NewsDecisions.unselected(bySite).stream()
+                .map(decisions::applyTo)
                 .toList();
         Scores scores = Scores.of(NewsData.LABELS, unselected, seed);
         Model model = decisions

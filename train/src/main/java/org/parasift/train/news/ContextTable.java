@@ -1,6 +1,5 @@
 package org.parasift.train.news;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,8 +95,8 @@ final class ContextTable {
     }
 
     private void add(List<Example> rows, ToDoubleFunction<Example> weight, float ownWeight, boolean spliced) {
-        Map<String, Double> balance = balance(rows);
         for (List<Example> article : Example.byArticle(rows).values()) {
+            double balance = balance(article);
             context.open(article.get(0).article());
             // Joined lines are one training row, which is on-topic if any of them is.
             Map<Integer, Example> joined = new LinkedHashMap<>();
@@ -109,13 +108,8 @@ final class ContextTable {
                 float[] numbers = context.row(row.paragraph());
                 boolean spam = NewsData.isSpam(row);
                 boolean isEasy = spam ? numbers[firstScore] > EASY : numbers[firstScore] < -EASY;
-                double times = spam ? 1 : balance.getOrDefault(row.article().id(), 1.0);
-                sample(
-                        siteSpam,
-                        numbers,
-                        spam,
-                        weight.applyAsDouble(row) * times,
-                        isEasy ? MIN_EASY_WEIGHT : MIN_WEIGHT);
+                double balanced = weight.applyAsDouble(row) * (spam ? 1 : balance);
+                sample(siteSpam, numbers, spam, balanced, isEasy ? MIN_EASY_WEIGHT : MIN_WEIGHT);
                 boolean foreign = spliced && row.kind().equals(SyntheticArticles.BLURB);
                 if (foreign || !spam) {
                     double min = !foreign && numbers[firstForeign] < EASY_FOREIGN ? 2 * MIN_EASY_WEIGHT : MIN_WEIGHT;
@@ -131,17 +125,13 @@ final class ContextTable {
         }
     }
 
-    /** Returns the weight of each article's story lines. */
-    private static Map<String, Double> balance(List<Example> rows) {
-        Map<String, int[]> counts = new HashMap<>();
-        for (Example row : rows) {
-            if (row.counts()) {
-                counts.computeIfAbsent(row.article().id(), id -> new int[2])[NewsData.isSpam(row) ? 1 : 0]++;
-            }
-        }
-        Map<String, Double> balance = new HashMap<>();
-        counts.forEach((id, count) ->
-                balance.put(id, Math.max(1, Math.min(MAX_BALANCE, count[1] / (double) Math.max(1, count[0])))));
-        return balance;
+    /** Returns the weight of an article's story lines. */
+    private static double balance(List<Example> article) {
+        long spam = article.stream()
+                .filter(Example::counts)
+                .filter(NewsData::isSpam)
+                .count();
+        long story = article.stream().filter(Example::counts).count() - spam;
+        return Math.max(1, Math.min(MAX_BALANCE, spam / (double) Math.max(1, story)));
     }
 }

@@ -77,8 +77,7 @@ public final class ContextTraining {
                     ContextTable table = new ContextTable(first.models().get(fold), seed + fold);
                     table.add(
                             folds.labelled(fold),
-                            row -> sites.of(row)
-                                    * (labelled.chosen().contains(row.article().id()) ? 1 : WEIGHT_OF_RANDOM));
+                            row -> sites.of(row) * (labelled.isChosen(row) ? 1 : WEIGHT_OF_RANDOM));
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);
                     table.addWebPages(isWeb.getOrDefault(true, List.of()), row -> WEIGHT_OF_WEB * webSites.of(row));
                     addSynthetic(table, fold);
@@ -172,11 +171,8 @@ public final class ContextTraining {
         long own = seed + fold;
         table.addSpliced(SyntheticArticles.make(pool, SPLICES, own), WEIGHT_OF_SPLICES);
         table.add(SyntheticLayouts.make(pool, siteLines, LAYOUTS, own), row -> WEIGHT_OF_LAYOUTS);
-        table.add(
-                SyntheticDamage.make(all.with(held.labelled(), held.pages(), all.raw(), titles), DAMAGED, own),
-                SyntheticDamage::weight);
-        NewsData withTitles =
-                all.with(held.labelled(), held.pages(), all.raw(), titles).withoutWebPages();
-        table.addPages(SyntheticPages.make(withTitles, PAGES, own), WEIGHT_OF_PAGES);
+        NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
+        table.add(SyntheticDamage.make(withTitles, DAMAGED, own), SyntheticDamage::weight);
+        table.addPages(SyntheticPages.make(withTitles.withoutWebPages(), PAGES, own), WEIGHT_OF_PAGES);
     }
 }

@@ -53,8 +53,8 @@ final class DraftArticle {
         boolean terse = random.nextInt(5) < 2;
         for (Example row : source) {
             if (left > 0) {
-                String text = terse && isProse(row) ? shortest(row.text()) : row.text();
-                parts.add(new SyntheticParagraph(text, NewsData.isSpam(row), row.kind(), row.counts()));
+                parts.add(
+                        SyntheticParagraph.of(row).withText(terse && isProse(row) ? shortest(row.text()) : row.text()));
                 left -= isProse(row) ? 1 : 0;
             } else if (isProse(row)) {
                 Sentences.of(row.text()).stream()
@@ -113,14 +113,6 @@ final class DraftArticle {
 
     static SyntheticParagraph added(String text) {
         return SyntheticParagraph.spam(text, ADDED);
-    }
-
-    static SyntheticParagraph own(String text) {
-        return new SyntheticParagraph(text, false, "layout", true);
-    }
-
-    static SyntheticParagraph spam(String text) {
-        return SyntheticParagraph.spam(text, "furniture");
     }
 
     String draw(String list) {

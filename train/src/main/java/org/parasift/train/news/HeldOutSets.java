@@ -1,5 +1,7 @@
 package org.parasift.train.news;
 
+import static org.parasift.train.news.SyntheticParagraph.own;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,9 +73,9 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
                     List<SyntheticParagraph> parts = new ArrayList<>();
                     article.forEach(row -> parts.add(new SyntheticParagraph(row.text(), false, "", false)));
                     String line = article.stream().map(Example::text).collect(Collectors.joining(" "));
-                    rows.addAll(SyntheticParagraph.rows("line:" + id, List.of(DraftArticle.own(line)), ""));
+                    rows.addAll(SyntheticParagraph.rows("line:" + id, List.of(own(line)), ""));
                     if (!foreign.isEmpty()) {
-                        parts.add(parts.size() / 2, DraftArticle.own(foreign.get(random.nextInt(foreign.size()))));
+                        parts.add(parts.size() / 2, own(foreign.get(random.nextInt(foreign.size()))));
                         rows.addAll(SyntheticParagraph.rows("quote:" + id, parts, ""));
                     }
                 });

@@ -4,11 +4,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.parasift.features.Lexicon;
 import org.parasift.features.Stems;
 import org.parasift.text.Article;
@@ -102,16 +101,12 @@ final class LexiconLearner {
     }
 
     /** Returns the distinct content words of an article. */
-    private static Set<Long> contentWords(Article article, Tokenizer tokenizer) {
-        Set<Long> words = new HashSet<>();
+    private static LongStream contentWords(Article article, Tokenizer tokenizer) {
         char[] text = article.text().toCharArray();
         Tokens tokens = TokenizedArticle.of(article, tokenizer).tokens();
-        for (int i = 0; i < tokens.size(); i++) {
-            long key = Stems.key(text, tokens, i);
-            if (key != 0) {
-                words.add(key);
-            }
-        }
-        return words;
+        return IntStream.range(0, tokens.size())
+                .mapToLong(i -> Stems.key(text, tokens, i))
+                .filter(key -> key != 0)
+                .distinct();
     }
 }

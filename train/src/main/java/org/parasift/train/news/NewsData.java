@@ -75,12 +75,7 @@ public record NewsData(
         pages.forEach(row -> articles.putIfAbsent(row.article().id(), row.article()));
         raw.forEach(article -> articles.putIfAbsent(article.article().id(), article.article()));
         List<Article> all = List.copyOf(articles.values());
-        int[] cluster = Clusters.of(all, false);
-        Map<String, Integer> numbers = new HashMap<>();
-        for (int i = 0; i < cluster.length; i++) {
-            numbers.put(all.get(i).id(), cluster[i]);
-        }
-        return numbers;
+        return Clusters.byId(all, Clusters.of(all, false));
     }
 
     /** Returns a copy without the given sites. */
@@ -139,9 +134,18 @@ public record NewsData(
         return cluster.getOrDefault(article, -1);
     }
 
+    int clusterOf(Article article) {
+        return clusterOf(article.id());
+    }
+
+    /** Returns whether a row's article was selected for its content. */
+    boolean isChosen(Example row) {
+        return chosen.contains(row.article().id());
+    }
+
     /** Returns the clusters that contain a labelled article. */
     Set<Integer> labelledClusters() {
-        return labelled.stream().map(row -> clusterOf(row.article().id())).collect(Collectors.toSet());
+        return labelled.stream().map(row -> clusterOf(row.article())).collect(Collectors.toSet());
     }
 
     /** Returns the sites of the labelled articles. */
@@ -153,15 +157,13 @@ public record NewsData(
     }
 
     private NewsData without(Predicate<String> site, Set<Integer> clusters) {
-        Predicate<Example> stays = row -> !site.test(row.site())
-                && !clusters.contains(clusterOf(row.article().id()));
+        Predicate<Example> stays = row -> !site.test(row.site()) && !clusters.contains(clusterOf(row.article()));
         return with(
                 labelled.stream().filter(stays).toList(),
                 pages.stream().filter(stays).toList(),
                 raw.stream()
-                        .filter(article -> !site.test(article.site())
-                                && !clusters.contains(
-                                        clusterOf(article.article().id())))
+                        .filter(article ->
+                                !site.test(article.site()) && !clusters.contains(clusterOf(article.article())))
                         .toList(),
                 headlines);
     }

@@ -76,9 +76,9 @@ public final class NewsDataReader {
         List<Example> labelled = new ArrayList<>();
         labelled.addAll(csv(folder.resolve("articles-dev.csv"), CsvColumns.USUAL));
         labelled.addAll(csv(folder.resolve("articles-other.csv"), CsvColumns.USUAL));
-        Map<String, Source> sources = new HashMap<>();
-        raw.forEach(one -> sources.put(one.article().id(), new Source(one.article(), one.site())));
-        pages.forEach(row -> sources.put(row.article().id(), new Source(row.article(), row.site())));
+        Map<String, RawArticle> sources = new HashMap<>();
+        raw.forEach(one -> sources.put(one.article().id(), one));
+        pages.forEach(row -> sources.put(row.article().id(), new RawArticle(row.article(), row.site(), "", "")));
         labelled.addAll(fresh(folder.resolve("fresh-articles.csv")));
         RecentArticles recent = RecentArticles.read(folder, labelFiles);
         labelled.addAll(recent.english());
@@ -142,9 +142,6 @@ public final class NewsDataReader {
             return label == null ? row : row.labelled(label.label(), label.kind(), label.sure());
         });
     }
-
-    /** An article that label files may name, and its site. */
-    private record Source(Article article, String site) {}
 
     private List<Example> csv(Path file, CsvColumns columns) throws IOException {
         Corpus corpus = CorpusReader.readCsv(file, columns);
@@ -233,7 +230,7 @@ public final class NewsDataReader {
     }
 
     /** Joins text-free labels with their {@code sources}; {@code others} has the articles of earlier label files. */
-    private List<Example> labels(Path file, Map<String, Source> sources, Set<String> others) throws IOException {
+    private List<Example> labels(Path file, Map<String, RawArticle> sources, Set<String> others) throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(file.getFileName().toString(), table.hash());
         Map<String, Map<Integer, LabelTable.Row>> byArticle = new LinkedHashMap<>();
@@ -242,7 +239,7 @@ public final class NewsDataReader {
         }
         List<Example> examples = new ArrayList<>();
         byArticle.forEach((id, rows) -> {
-            Source source = sources.get(id);
+            RawArticle source = sources.get(id);
             if (source == null) {
                 throw new InputException(file.toString(), 0, "article " + id, "the id of a raw article or a page");
             }

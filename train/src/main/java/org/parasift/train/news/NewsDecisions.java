@@ -34,12 +34,9 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         return of(unselected(heldOut));
     }
 
-    private static List<Prediction> unselected(CrossValidation heldOut) {
-        NewsData data = heldOut.folds().data();
-        return heldOut.predictions().stream()
-                .filter(prediction ->
-                        !data.chosen().contains(prediction.example().article().id()))
-                .toList();
+    /** Returns the predictions for the randomly selected articles. */
+    static List<Prediction> unselected(CrossValidation heldOut) {
+        return heldOut.where(row -> !heldOut.folds().data().isChosen(row)).predictions();
     }
 
     /** Learns from uncalibrated held-out predictions for rows of both labels. */

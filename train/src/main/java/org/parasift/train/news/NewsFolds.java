@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 
 /**
@@ -24,25 +25,17 @@ public final class NewsFolds {
     private final NewsData data;
     private final boolean sites;
     private final Map<String, Integer> foldOf;
-    private final List<List<Example>> labelled = new ArrayList<>();
-    private final List<List<Example>> pages = new ArrayList<>();
-    private final List<List<RawArticle>> raw = new ArrayList<>();
+    private final int folds;
+    /** The unlabelled articles that can be held out. */
+    private final List<RawArticle> raw;
 
     private NewsFolds(String name, NewsData data, boolean sites, int folds, long seed) {
         this.name = name;
         this.data = data;
         this.sites = sites;
-        this.foldOf = deal(folds, seed);
-        for (int fold = 0; fold < folds; fold++) {
-            labelled.add(new ArrayList<>());
-            raw.add(new ArrayList<>());
-            pages.add(new ArrayList<>());
-        }
-        data.labelled().forEach(row -> labelled.get(foldOf(row)).add(row));
-        if (sites) {
-            data.pages().forEach(row -> pages.get(foldOf(row)).add(row));
-        }
-        holdOutRaw();
+        this.folds = folds;
+        this.foldOf = deal(seed);
+        this.raw = rawInOneFold();
     }
 
     /** Creates two or more folds by cluster of near-duplicates. */
@@ -66,12 +59,12 @@ public final class NewsFolds {
 
     /** Returns the number of folds. */
     public int folds() {
-        return labelled.size();
+        return folds;
     }
 
     /** Returns the fold in which a labelled row is held out. */
     public int foldOf(Example row) {
-        return fold(row.site(), row.article().id());
+        return fold(row.site(), row.article());
     }
 
     /** Returns the fold that holds out a site, or 0 for an unknown site. Requires folds by site. */
@@ -81,30 +74,27 @@ public final class NewsFolds {
 
     /** Returns a fold's labelled rows, including uncounted ones. */
     public List<Example> labelled(int fold) {
-        return Collections.unmodifiableList(labelled.get(fold));
+        return data.labelled().stream().filter(row -> foldOf(row) == fold).toList();
     }
 
     /** Returns the rows of a fold's pages. Folds by article have none, because pages always train. */
     public List<Example> pages(int fold) {
-        return Collections.unmodifiableList(pages.get(fold));
+        return data.pages().stream().filter(row -> sites && foldOf(row) == fold).toList();
     }
 
     /** Returns a fold's unlabelled articles that have no near-duplicate outside it. */
     public List<RawArticle> raw(int fold) {
-        return Collections.unmodifiableList(raw.get(fold));
+        return raw.stream()
+                .filter(one -> fold(one.site(), one.article()) == fold)
+                .toList();
     }
 
     /** Returns the training data for the model that predicts a fold. */
     public NewsData train(int fold) {
         Set<Integer> clusters = new HashSet<>();
-        labelled.get(fold)
-                .forEach(row -> clusters.add(data.clusterOf(row.article().id())));
-        Set<String> groups = new HashSet<>();
-        foldOf.forEach((group, of) -> {
-            if (of == fold) {
-                groups.add(group);
-            }
-        });
+        labelled(fold).forEach(row -> clusters.add(data.clusterOf(row.article())));
+        Set<String> groups = new HashSet<>(foldOf.keySet());
+        groups.removeIf(group -> foldOf.getOrDefault(group, -1) != fold);
         if (sites) {
             return data.withoutSites(groups).withoutClusters(clusters);
         }
@@ -112,28 +102,25 @@ public final class NewsFolds {
         return data.withoutClusters(clusters);
     }
 
-    private int fold(String site, String article) {
-        String group = group(site, article);
-        Integer fold = foldOf.get(group);
+    private int fold(String site, Article article) {
+        Integer fold = foldOf.get(group(site, article));
         if (fold == null) {
-            throw new IllegalArgumentException("article " + article + " of site " + site + " is not in the data");
+            throw new IllegalArgumentException("article " + article.id() + " of site " + site + " is not in the data");
         }
         return fold;
     }
 
-    private String group(String site, String article) {
+    private String group(String site, Article article) {
         return sites ? site : Integer.toString(data.clusterOf(article));
     }
 
     /** Assigns groups, largest first, to the fold with the fewest labelled rows, or else unlabelled articles, or else page lines. */
-    private Map<String, Integer> deal(int folds, long seed) {
+    private Map<String, Integer> deal(long seed) {
         if (folds < 2) {
             throw new IllegalArgumentException(folds + " folds (expected at least 2)");
         }
-        Map<String, Integer> rows =
-                count(data.labelled(), row -> group(row.site(), row.article().id()));
-        Map<String, Integer> articles = count(
-                data.raw(), article -> group(article.site(), article.article().id()));
+        Map<String, Integer> rows = count(data.labelled(), row -> group(row.site(), row.article()));
+        Map<String, Integer> articles = count(data.raw(), article -> group(article.site(), article.article()));
         TreeSet<String> all = new TreeSet<>(rows.keySet());
         Map<String, Integer> lines = sites ? count(data.pages(), Example::site) : Map.of();
         all.addAll(lines.keySet());
@@ -167,25 +154,17 @@ public final class NewsFolds {
         return count;
     }
 
-    /** Holds out the unlabelled articles whose whole cluster lies in one fold. */
-    private void holdOutRaw() {
+    /** Returns the unlabelled articles whose whole cluster lies in one fold. */
+    private List<RawArticle> rawInOneFold() {
         Map<Integer, Set<Integer>> foldsOf = new HashMap<>();
-        Set<String> known = new HashSet<>();
-        for (Example row : data.labelled()) {
-            known.add(row.article().id());
-            foldsOf.computeIfAbsent(data.clusterOf(row.article().id()), cluster -> new HashSet<>())
-                    .add(foldOf(row));
-        }
-        for (RawArticle article : data.raw()) {
-            foldsOf.computeIfAbsent(data.clusterOf(article.article().id()), cluster -> new HashSet<>())
-                    .add(fold(article.site(), article.article().id()));
-        }
-        for (RawArticle article : data.raw()) {
-            String id = article.article().id();
-            boolean alone = foldsOf.getOrDefault(data.clusterOf(id), Set.of()).size() == 1;
-            if (alone && !known.contains(id)) {
-                raw.get(fold(article.site(), id)).add(article);
-            }
-        }
+        Function<Article, Set<Integer>> ofCluster =
+                article -> foldsOf.computeIfAbsent(data.clusterOf(article), cluster -> new HashSet<>());
+        data.labelled().forEach(row -> ofCluster.apply(row.article()).add(foldOf(row)));
+        data.raw().forEach(one -> ofCluster.apply(one.article()).add(fold(one.site(), one.article())));
+        Set<String> known = Example.byArticle(data.labelled()).keySet();
+        return data.raw().stream()
+                .filter(one -> ofCluster.apply(one.article()).size() == 1)
+                .filter(one -> !known.contains(one.article().id()))
+                .toList();
     }
 }

@@ -72,13 +72,9 @@ public final class NewsPreset {
             return unchecked(corpus, unlabelled, seed, progress);
         } catch (TooFewRowsException e) {
             // One fold lacks a kind of example, although the whole corpus has enough.
-            InputException tooLittle = new InputException(
-                    corpus.file(),
-                    0,
-                    "too few examples in one fold: " + e.getMessage(),
-                    "more articles, or more varied ones");
-            tooLittle.initCause(e);
-            throw tooLittle;
+            throw corpus.invalid(
+                            "too few examples in one fold: " + e.getMessage(), "more articles, or more varied ones")
+                    .causedBy(e);
         }
     }
 
@@ -112,17 +108,12 @@ public final class NewsPreset {
     private static void check(Corpus corpus, List<RawArticle> unlabelled) {
         corpus.requireArticles();
         if (!corpus.trainable().labels().equals(NewsData.LABELS)) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
-                    "the labels " + String.join(", ", corpus.labels()),
-                    String.join(" and ", NewsData.LABELS));
+            throw corpus.invalid(
+                    "the labels " + String.join(", ", corpus.labels()), String.join(" and ", NewsData.LABELS));
         }
         long spam = corpus.counted().stream().filter(NewsData::isSpam).count();
         if (corpus.articles().size() < MIN_ARTICLES || spam < MIN_SPAM) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
+            throw corpus.invalid(
                     corpus.articles().size() + " articles with " + spam + " spam paragraphs",
                     MIN_ARTICLES + " articles and " + MIN_SPAM + " spam paragraphs or more; 'adapt' needs fewer");
         }

@@ -68,24 +68,11 @@ public record NewsSettings(
     static final String HEADLINE_SCORE = "headline";
     static final String SUBJECT_SCORE = "other-subjects";
 
-    public static final NewsSettings USUAL = new NewsSettings(
-            new TreeSpec(120, 5, 0.13, 0.8, 0.4, 2, 2),
-            2400,
-            0.03f,
-            0.3f,
-            0.25f,
-            Optional.of(new Foreign(new TreeSpec(120, 5, 0.15, 0.8, 0.4, 2, 2), 6000, 0.3f, -0.3, 1.5, 0.8)),
-            Optional.of(new Subject(new TreeSpec(60, 2, 0.1, 0.8, 1, 60, 2), 2.1, 0.7)),
-            0,
-            40_000,
-            64,
-            4,
-            150_000,
-            false,
-            Set.of());
+    public static final NewsSettings USUAL =
+            defaults(Optional.of(new Subject(new TreeSpec(60, 2, 0.1, 0.8, 1, 60, 2), 2.1, 0.7)), false);
 
     /** The settings of the built-in model. Topics are left to a separate article-level model. */
-    public static final NewsSettings BUILT_IN = USUAL.anySubject().withAuxiliaryScores();
+    public static final NewsSettings BUILT_IN = defaults(Optional.empty(), true);
 
     /**
      * The settings of the trees that detect text from unrelated articles. They are a separate ensemble so that this
@@ -164,23 +151,13 @@ public record NewsSettings(
                 false);
     }
 
-    private NewsSettings withAuxiliaryScores() {
+    private static NewsSettings defaults(Optional<Subject> subject, boolean auxiliary) {
+        TreeSpec trees = new TreeSpec(120, 5, 0.13, 0.8, 0.4, 2, 2);
+        Optional<Foreign> foreign =
+                Optional.of(new Foreign(new TreeSpec(120, 5, 0.15, 0.8, 0.4, 2, 2), 6000, 0.3f, -0.3, 1.5, 0.8));
         return new NewsSettings(
-                trees,
-                splices,
-                spliceWeight,
-                repeatWeight,
-                teaserWeight,
-                foreign,
-                subject,
-                selfWeight,
-                words,
-                dimensions,
-                epochs,
-                textFeatures,
-                memory,
-                leftOut,
-                true);
+                trees, 2400, 0.03f, 0.3f, 0.25f, foreign, subject, 0, 40_000, 64, 4, 150_000, false, Set.of(),
+                auxiliary);
     }
 
     /** {@return these settings without the score for off-topic articles} */

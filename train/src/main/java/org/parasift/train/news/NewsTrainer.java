@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
 import org.parasift.classify.RunSmoothing;
@@ -14,11 +16,14 @@ import org.parasift.classify.Trees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
+import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.news.NewsSettings.Foreign;
 import org.parasift.train.news.NewsSettings.Subject;
 
@@ -83,9 +88,9 @@ public final class NewsTrainer {
         SiteWeights sites = new SiteWeights(data.labelled());
 
         FeatureRecipe recipe = settings.recipe();
-        EnsembleRows siteSpam = new EnsembleRows(settings.columns(), HIDDEN_FROM_SITE_SPAM);
-        EnsembleRows foreignProse = new EnsembleRows(settings.columns(), HIDDEN_FROM_FOREIGN_PROSE);
-        EnsembleRows subjects = new EnsembleRows(settings.columns(), HIDDEN_FROM_SUBJECT);
+        ColumnTable siteSpam = new ColumnTable(settings.columns(), HIDDEN_FROM_SITE_SPAM);
+        ColumnTable foreignProse = new ColumnTable(settings.columns(), HIDDEN_FROM_FOREIGN_PROSE);
+        ColumnTable subjects = new ColumnTable(settings.columns(), HIDDEN_FROM_SUBJECT);
         for (int fold = 0; fold < TextScoreTraining.FOLDS; fold++) {
             // Rows get text scores that were trained without their site; others would be too good, and trees would
             // overfit.
@@ -93,23 +98,24 @@ public final class NewsTrainer {
             List<Example> labelled = ofFold(fold, data.labelled());
             List<Example> pages = ofFold(fold, data.pages());
             List<Example> splices = ofFold(fold, synthetic);
-            siteSpam.add(labelled, sites::of, extractor);
-            siteSpam.add(pages, row -> 1, extractor);
-            siteSpam.add(first(splices, settings.splices()), row -> weight(row.kind(), settings), extractor);
+            add(siteSpam, labelled, sites::of, extractor);
+            add(siteSpam, pages, row -> 1, extractor);
+            add(siteSpam, first(splices, settings.splices()), row -> weight(row.kind(), settings), extractor);
             settings.foreign().ifPresent(how -> {
-                foreignProse.add(labelled, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
-                foreignProse.add(pages, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
-                foreignProse.add(
+                add(foreignProse, labelled, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
+                add(foreignProse, pages, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
+                add(
+                        foreignProse,
                         first(splices, how.splices()),
                         row -> NewsData.isSpam(row) && !row.kind().equals(SyntheticArticles.BLURB) ? 0 : how.weight(),
                         extractor);
             });
-            subjects.add(ofFold(fold, bySubject), row -> 1, extractor);
-            subjects.add(ofFold(fold, texts.otherPages()), row -> 1, extractor);
+            add(subjects, ofFold(fold, bySubject), row -> 1, extractor);
+            add(subjects, ofFold(fold, texts.otherPages()), row -> 1, extractor);
         }
 
         Knowledge knowledge = known.serving().with(texts.without(-1));
-        Trees siteTrees = siteSpam.fit(settings.trees(), seed);
+        Trees siteTrees = TreeFitter.fit(siteSpam, settings.trees(), seed);
         if (settings.foreign().isEmpty()) {
             return Model.trees(recipe, NewsData.LABELS, Link.SOFTMAX, siteTrees, knowledge);
         }
@@ -120,10 +126,27 @@ public final class NewsTrainer {
                 .orElse(new double[] {0, bar});
         Trees.Builder all = Trees.builder(settings.columns(), base)
                 .all(0, siteTrees)
-                .all(1, foreignProse.fit(how.trees(), seed).times(how.factor()));
-        what.ifPresent(of -> all.all(2, subjects.fit(of.trees(), seed).times(of.factor())));
+                .all(1, TreeFitter.fit(foreignProse, how.trees(), seed).times(how.factor()));
+        what.ifPresent(
+                of -> all.all(2, TreeFitter.fit(subjects, of.trees(), seed).times(of.factor())));
         return Model.trees(recipe, NewsData.LABELS, Link.EITHER, all.build(), knowledge)
                 .with(new RunSmoothing(1, how.factor() * how.step()));
+    }
+
+    /** Adds the counted rows, which must be grouped by article, to the training data of an ensemble. */
+    private static void add(
+            ColumnTable table, List<Example> rows, ToDoubleFunction<Example> weight, FeatureExtractor extractor) {
+        Page page = new Page();
+        float[] values = new float[extractor.columns().size()];
+        Article open = null;
+        for (Example row : rows.stream().filter(Example::counts).toList()) {
+            if (!row.article().equals(open)) {
+                open = row.article();
+                page.open(open, extractor.tokenizer());
+            }
+            extractor.fill(page, row.paragraph(), values);
+            table.add(values, NewsData.isSpam(row), (float) weight.applyAsDouble(row));
+        }
     }
 
     /** Returns the weight of a spliced row for the boilerplate trees, which do not learn unrelated text. */
@@ -173,10 +196,7 @@ public final class NewsTrainer {
             int size = whole.paragraphs().size();
             int some = (int) Math.ceil(StrictMath.pow(size, random.nextDouble()));
             Article beginning = Article.of(
-                    whole.id(),
-                    whole.paragraphs().subList(0, some).stream()
-                            .map(whole::text)
-                            .toList());
+                    whole.id(), IntStream.range(0, some).mapToObj(whole::text).toList());
             for (Article one : List.of(whole, beginning)) {
                 rows.add(new Example(one, 0, label, "", Sure.YES, article.site(), 0));
             }

@@ -69,9 +69,7 @@ public final class OtherLanguageTraining {
         }
 
         private List<SyntheticParagraph> parts() {
-            return rows.stream()
-                    .map(row -> new SyntheticParagraph(row.text(), NewsData.isSpam(row), row.kind(), row.counts()))
-                    .toList();
+            return rows.stream().map(SyntheticParagraph::of).toList();
         }
 
         private Text with(List<SyntheticParagraph> parts) {
@@ -95,7 +93,7 @@ public final class OtherLanguageTraining {
         }
         int number = 0;
         for (List<Example> rows : articles(english.labelled())) {
-            if (!english.chosen().contains(rows.get(0).article().id()) || number++ % CHOSEN_STEP == 0) {
+            if (!english.isChosen(rows.get(0)) || number++ % CHOSEN_STEP == 0) {
                 addEnglish(new Text(ENGLISH, false, rows), 1);
             }
         }
@@ -147,8 +145,7 @@ public final class OtherLanguageTraining {
     private void addEnglish(Text text, double weight) {
         int shift = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(25);
         List<SyntheticParagraph> parts = text.parts().stream()
-                .map(part ->
-                        new SyntheticParagraph(scrambled(part.text(), shift), part.spam(), part.kind(), part.sure()))
+                .map(part -> part.withText(scrambled(part.text(), shift)))
                 .toList();
         add(text.with(parts), weight);
     }
@@ -183,7 +180,7 @@ public final class OtherLanguageTraining {
                 .results()
                 .map(match -> ParagraphSplitter.trim(match.group()))
                 .filter(text -> !text.isEmpty())
-                .map(text -> new SyntheticParagraph(text, part.spam(), part.kind(), part.sure()));
+                .map(part::withText);
     }
 
     /** Weights lines by their length, and the story lines of a page up, so that they are not outvoted by its menus. */

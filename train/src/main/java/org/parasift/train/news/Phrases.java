@@ -1,15 +1,12 @@
 package org.parasift.train.news;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import org.parasift.train.io.Resources;
 
 /**
  * The model-written templates in {@code layouts.txt}. Each line has a list name and phrases, separated by bars; lines with the same
@@ -41,14 +38,10 @@ final class Phrases {
 
     private static Map<String, List<String>> read() {
         Map<String, List<String>> lists = new HashMap<>();
-        try (InputStream in = Objects.requireNonNull(Phrases.class.getResourceAsStream("layouts.txt"))) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> {
-                List<String> parts = List.of(line.split(" \\| ", -1));
-                lists.computeIfAbsent(parts.get(0), name -> new ArrayList<>()).addAll(parts.subList(1, parts.size()));
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Resources.text(Phrases.class, "layouts.txt").lines().forEach(line -> {
+            List<String> parts = List.of(line.split(" \\| ", -1));
+            lists.computeIfAbsent(parts.get(0), name -> new ArrayList<>()).addAll(parts.subList(1, parts.size()));
+        });
         return lists;
     }
 }

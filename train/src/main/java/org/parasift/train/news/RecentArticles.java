@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Clusters;
@@ -95,24 +95,17 @@ public record RecentArticles(
 
     /** Removes the rows that share a site with the test set, or an agency story. */
     private static List<Example> without(List<Example> test, List<Example> rows) {
-        List<Article> articles = new ArrayList<>();
-        Example.byArticle(test).values().forEach(own -> articles.add(own.get(0).article()));
-        int tested = articles.size();
-        Example.byArticle(rows).values().forEach(own -> articles.add(own.get(0).article()));
-        int[] clusters = Clusters.of(articles, false);
-        Set<Integer> testClusters = new HashSet<>();
-        Set<String> copies = new HashSet<>();
-        for (int i = 0; i < clusters.length; i++) {
-            if (i < tested) {
-                testClusters.add(clusters[i]);
-            } else if (testClusters.contains(clusters[i])) {
-                copies.add(articles.get(i).id());
-            }
-        }
+        List<Article> articles = Stream.concat(test.stream(), rows.stream())
+                .map(Example::article)
+                .distinct()
+                .toList();
+        Map<String, Integer> cluster = Clusters.byId(articles, Clusters.of(articles, false));
+        Set<Integer> tested =
+                test.stream().map(row -> cluster.get(row.article().id())).collect(Collectors.toSet());
         Set<String> sites = sites(test);
         return rows.stream()
-                .filter(row -> !sites.contains(row.site())
-                        && !copies.contains(row.article().id()))
+                .filter(row -> !sites.contains(row.site()))
+                .filter(row -> !tested.contains(cluster.get(row.article().id())))
                 .toList();
     }
 }

@@ -27,7 +27,7 @@ final class SelfTraining {
         Map<String, Integer> ofSite = new HashMap<>();
         List<Example> sure = new ArrayList<>();
         for (RawArticle article : raw) {
-            boolean alike = labelled.contains(data.clusterOf(article.article().id()));
+            boolean alike = labelled.contains(data.clusterOf(article.article()));
             if (alike || ofSite.merge(article.site(), 1, Integer::sum) > ARTICLES_OF_A_SITE) {
                 continue;
             }

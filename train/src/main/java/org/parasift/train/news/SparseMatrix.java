@@ -148,28 +148,25 @@ final class SparseMatrix {
     }
 
     private static void rotate(double[][] matrix, double[][] vectors, int p, int q) {
-        int n = matrix.length;
         double theta = (matrix[q][q] - matrix[p][p]) / (2 * matrix[p][q]);
         double tangent = (theta < 0 ? -1 : 1) / (Math.abs(theta) + Math.sqrt(theta * theta + 1));
         double cosine = 1 / Math.sqrt(tangent * tangent + 1);
         double sine = tangent * cosine;
-        for (int k = 0; k < n; k++) {
-            double a = matrix[k][p];
-            double b = matrix[k][q];
-            matrix[k][p] = cosine * a - sine * b;
-            matrix[k][q] = sine * a + cosine * b;
-        }
-        for (int k = 0; k < n; k++) {
+        rotateColumns(matrix, p, q, cosine, sine);
+        for (int k = 0; k < matrix.length; k++) {
             double a = matrix[p][k];
             double b = matrix[q][k];
             matrix[p][k] = cosine * a - sine * b;
             matrix[q][k] = sine * a + cosine * b;
         }
-        for (int k = 0; k < n; k++) {
-            double a = vectors[k][p];
-            double b = vectors[k][q];
-            vectors[k][p] = cosine * a - sine * b;
-            vectors[k][q] = sine * a + cosine * b;
+        rotateColumns(vectors, p, q, cosine, sine);
+    }
+
+    private static void rotateColumns(double[][] matrix, int p, int q, double cosine, double sine) {
+        for (double[] row : matrix) {
+            double a = row[p];
+            row[p] = cosine * a - sine * row[q];
+            row[q] = sine * a + cosine * row[q];
         }
     }
 }

@@ -75,7 +75,7 @@ public record SplicingPool(
         Set<Integer> labelled = data.labelledClusters();
         return data.raw().stream()
                 .filter(article -> {
-                    int cluster = data.clusterOf(article.article().id());
+                    int cluster = data.clusterOf(article.article());
                     long place = Tokenizer.hash("pool" + cluster);
                     return !labelled.contains(cluster) && (Math.floorMod(place, 10) < TEACHING) == teaching;
                 })

@@ -2,31 +2,20 @@ package org.parasift.train.news;
 
 import static org.parasift.train.news.DraftArticle.ADDED;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.DraftArticle.own;
-import static org.parasift.train.news.DraftArticle.spam;
+import static org.parasift.train.news.SyntheticParagraph.own;
+import static org.parasift.train.news.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes story text in a {@link DraftArticle} resemble boilerplate, so that the model learns to keep it. */
-final class StoryDefects {
-    private final DraftArticle draft;
-    private final List<SyntheticParagraph> parts;
-    private final List<String> unused;
-    private final TextPool pool;
-    private final SplittableRandom random;
-
+final class StoryDefects extends DraftEditor {
     StoryDefects(DraftArticle draft) {
-        this.draft = draft;
-        this.parts = draft.parts;
-        this.unused = draft.unused;
-        this.pool = draft.pool;
-        this.random = draft.random;
+        super(draft);
     }
 
     void insertSubHeadings() {
@@ -57,10 +46,10 @@ final class StoryDefects {
 
     private String attachment() {
         return switch (random.nextInt(9)) {
-            case 0, 1 -> pool.siteLine();
-            case 2 -> pool.notice();
+            case 0, 1 -> draft.pool.siteLine();
+            case 2 -> draft.pool.notice();
             case 3 -> draft.draw("glued") + " " + draft.draw("glued");
-            case 4, 5, 6 -> pool.written(WrittenTexts.PROMPTS, "glued");
+            case 4, 5, 6 -> draft.pool.written(WrittenTexts.PROMPTS, "glued");
             default -> draft.draw("glued");
         };
     }
@@ -107,12 +96,12 @@ final class StoryDefects {
             StringBuilder line = new StringBuilder();
             for (String word : part.text().split("\\h+", -1)) {
                 if (!line.toString().isBlank() && line.length() + word.length() > width) {
-                    lines.add(new SyntheticParagraph(line.toString(), part.spam(), part.kind(), part.sure()));
+                    lines.add(part.withText(line.toString()));
                     line.setLength(0);
                 }
                 line.append(word).append(' ');
             }
-            lines.add(new SyntheticParagraph(line.toString(), part.spam(), part.kind(), part.sure()));
+            lines.add(part.withText(line.toString()));
         }
         String header = draft.draw("outlets");
         int height = 10 + random.nextInt(40);
@@ -131,19 +120,19 @@ final class StoryDefects {
     void endShortly() {
         // The sentence that shares the fewest words with the story is the easiest to mistake for boilerplate.
         String story = draft.story();
-        String last = unused.stream()
+        String last = draft.unused.stream()
                 .filter(sentence -> Sentences.words(sentence) <= 14)
                 .min(Comparator.comparingLong(sentence -> Stream.of(sentence.split("\\W+", -1))
                         .filter(word -> word.length() > 3 && story.contains(word))
                         .count()))
                 .filter(sentence -> random.nextBoolean())
-                .orElseGet(() -> pool.written(WrittenTexts.ENDINGS, "short-answers"));
+                .orElseGet(() -> draft.pool.written(WrittenTexts.ENDINGS, "short-answers"));
         parts.add(focus(own(last)));
         if (random.nextInt(3) == 0) {
             // Boilerplate within the story must not make its end look like a footer.
-            parts.add(1 + random.nextInt(parts.size() - 2), spam(pool.siteLine()));
+            parts.add(1 + random.nextInt(parts.size() - 2), spam(draft.pool.siteLine()));
         }
-        parts.add(spam(random.nextBoolean() ? draft.draw("story-lists") : pool.siteLine()));
+        parts.add(spam(random.nextBoolean() ? draft.draw("story-lists") : draft.pool.siteLine()));
     }
 
     void addTimestamps() {
@@ -178,13 +167,13 @@ final class StoryDefects {
     /** Puts an author's name above the story's later paragraphs, as live blogs do. The layout resembles a comment section. */
     void addBylines() {
         String time = random.nextBoolean() ? draft.pick(Phrases.list("comment-times")) : "";
-        for (int left = 2 + random.nextInt(5); left > 0 && !unused.isEmpty(); left--) {
+        for (int left = 2 + random.nextInt(5); left > 0 && !draft.unused.isEmpty(); left--) {
             parts.add(spam(draft.draw("people")));
             if (!time.isEmpty()) {
                 parts.add(spam(Phrases.fill(time, random)));
             }
-            for (int lines = 1 + random.nextInt(3); lines > 0 && !unused.isEmpty(); lines--) {
-                parts.add(new SyntheticParagraph(unused.remove(0), false, ADDED, true));
+            for (int lines = 1 + random.nextInt(3); lines > 0 && !draft.unused.isEmpty(); lines--) {
+                parts.add(new SyntheticParagraph(draft.unused.remove(0), false, ADDED, true));
             }
         }
     }
@@ -197,7 +186,7 @@ final class StoryDefects {
                     .map(SyntheticParagraph::text)
                     .collect(Collectors.joining(" "));
             parts.clear();
-            parts.addAll(List.of(spam(pool.siteLine()), spam(draft.draw("day")), own(all)));
+            parts.addAll(List.of(spam(draft.pool.siteLine()), spam(draft.draw("day")), own(all)));
         }
         int at = 1 + random.nextInt(2);
         parts.addAll(at, List.of(spam(draft.draw("comment-heads")), spam(draft.draw("share"))));
@@ -210,6 +199,6 @@ final class StoryDefects {
     void insertLookalike() {
         WrittenTexts kind = random.nextInt(3) == 0 ? WrittenTexts.VOICES : WrittenTexts.LOOKALIKES;
         int at = random.nextInt(3) == 0 ? parts.size() : 2 + random.nextInt(parts.size() - 1);
-        parts.add(at, focus(own(pool.written(kind, "news-of-errors"))));
+        parts.add(at, focus(own(draft.pool.written(kind, "news-of-errors"))));
     }
 }

@@ -1,32 +1,25 @@
 package org.parasift.train.news;
 
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.DraftArticle.own;
-import static org.parasift.train.news.DraftArticle.spam;
+import static org.parasift.train.news.SyntheticParagraph.own;
+import static org.parasift.train.news.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 
 /**
  * Adds passages to a {@link DraftArticle} that belong to the story but resemble boilerplate: notes, quoted posts,
  * round-ups, first-person paragraphs, meaningful repeats, sub-headings, datelines and captions.
  */
-final class StoryPassages {
+final class StoryPassages extends DraftEditor {
     private static final Pattern FIRST_PERSON = Pattern.compile("^[^\"“”]*\\b(I|[Mm]y|me)\\b[^\"“”]*$");
     private static final List<String> NOTE_MARKS = List.of("[%d]", "[%d]", "%d.", "%d", "(%d)", "[^%d]:", "%d)");
     private static final List<String> BULLETS = List.of("", "", "", "• ", "- ", "* ");
 
-    private final DraftArticle draft;
-    private final List<SyntheticParagraph> parts;
-    private final SplittableRandom random;
-
     StoryPassages(DraftArticle draft) {
-        this.draft = draft;
-        this.parts = draft.parts;
-        this.random = draft.random;
+        super(draft);
     }
 
     /** Adds one kind of passage, chosen at random. */

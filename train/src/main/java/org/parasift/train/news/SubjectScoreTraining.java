@@ -1,11 +1,7 @@
 package org.parasift.train.news;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 import org.parasift.classify.TextScores;
 import org.parasift.features.FeatureExtractor;
@@ -59,7 +55,12 @@ final class SubjectScoreTraining {
         Page open = new Page();
         FeatureVector vector = new FeatureVector();
         double[] score = new double[1];
-        pages(data).forEach((page, site) -> {
+        List<Example> story = data.pages().stream()
+                .filter(row -> row.counts() && !NewsData.isSpam(row))
+                .toList();
+        Example.byArticle(story).forEach((id, lines) -> {
+            Article page = Article.of(id, lines.stream().map(Example::text).toList());
+            String site = lines.get(0).site();
             open.open(oneText(page), words.tokenizer());
             words.extract(open, 0, vector);
             first.score(vector, score);
@@ -80,8 +81,7 @@ final class SubjectScoreTraining {
     }
 
     private void add(Article article, String label, String site, float weight) {
-        Article one = Article.of(article.id(), List.of(oneText(article)));
-        rows.add(new Example(one, 0, label, "", Sure.YES, site, 0));
+        rows.add(Example.ofText(article.id(), oneText(article), label, site));
         weights.add(weight);
     }
 
@@ -106,20 +106,5 @@ final class SubjectScoreTraining {
             weight[r] = weights.get(r);
         }
         return TextScoreFitter.ofArticles(NewsSettings.SUBJECT_SCORE, LABELS, rows, weight, words);
-    }
-
-    /** The pages' main text, with their sites. */
-    private static Map<Article, String> pages(NewsData data) {
-        Map<Article, List<String>> texts = new LinkedHashMap<>();
-        Map<Article, String> sites = new HashMap<>();
-        for (Example row : data.pages()) {
-            if (row.counts() && !NewsData.isSpam(row)) {
-                texts.computeIfAbsent(row.article(), page -> new ArrayList<>()).add(row.text());
-                sites.put(row.article(), row.site());
-            }
-        }
-        Map<Article, String> pages = new LinkedHashMap<>();
-        texts.forEach((page, text) -> pages.put(Article.of(page.id(), text), Objects.requireNonNull(sites.get(page))));
-        return pages;
     }
 }

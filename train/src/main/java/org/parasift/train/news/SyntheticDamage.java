@@ -5,21 +5,20 @@ import static org.parasift.train.news.DraftArticle.FOCUS;
 import static org.parasift.train.news.DraftArticle.NOTICE;
 import static org.parasift.train.news.DraftArticle.added;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.DraftArticle.own;
-import static org.parasift.train.news.DraftArticle.spam;
+import static org.parasift.train.news.SyntheticParagraph.own;
+import static org.parasift.train.news.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import org.parasift.train.corpus.Example;
 
 /**
  * Generates training articles by applying one of {@link StoryDefects} or {@link AddedBoilerplate} to a labelled article. It also
  * generates news briefs. The same data and seed give the same rows.
  */
-final class SyntheticDamage {
+final class SyntheticDamage extends DraftEditor {
     private static final int BRIEF_EVERY = 3;
 
     private static final int PASSAGE_EVERY = 2;
@@ -29,19 +28,14 @@ final class SyntheticDamage {
     /** The articles' own headlines, by ID. */
     private final Map<String, String> headlines = new HashMap<>();
 
-    private final DraftArticle draft;
     private final StoryDefects story;
     private final AddedBoilerplate boilerplate;
-    private final List<SyntheticParagraph> parts;
-    private final SplittableRandom random;
 
     private SyntheticDamage(NewsData data, long seed) {
+        super(new DraftArticle(data, seed));
         data.raw().forEach(raw -> headlines.put(raw.article().id(), raw.title()));
-        draft = new DraftArticle(data, seed);
         story = new StoryDefects(draft);
         boilerplate = new AddedBoilerplate(draft);
-        parts = draft.parts;
-        random = draft.random;
     }
 
     /** Generates at least {@code count} articles, or none if the data has no usable article, headline or boilerplate. */

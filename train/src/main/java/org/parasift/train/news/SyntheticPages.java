@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 
 /** Generates whole pages, of which few are labelled: an article between another site's menu and footer. */
 final class SyntheticPages {
@@ -56,14 +55,8 @@ final class SyntheticPages {
             Example first = story.get(0);
             String title = titles.getOrDefault(first.article().id(), "");
             if (!title.isEmpty() && !title.equals(first.text())) {
-                parts.add(new Example(
-                        Article.of("", List.of(title)),
-                        0,
-                        NewsData.ON_TOPIC,
-                        SyntheticArticles.TITLE,
-                        Sure.YES,
-                        first.site(),
-                        0));
+                SyntheticParagraph line = new SyntheticParagraph(title, false, SyntheticArticles.TITLE, true);
+                parts.addAll(SyntheticParagraph.rows("", List.of(line), ""));
             }
             parts.addAll(story);
             if (random.nextInt(4) > 0) {

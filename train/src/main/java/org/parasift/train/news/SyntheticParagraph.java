@@ -14,6 +14,24 @@ record SyntheticParagraph(String text, boolean spam, String kind, boolean sure) 
         return new SyntheticParagraph(text, true, kind, true);
     }
 
+    /** A line of the site's layout. */
+    static SyntheticParagraph spam(String text) {
+        return spam(text, "furniture");
+    }
+
+    /** A paragraph that belongs to the article. */
+    static SyntheticParagraph own(String text) {
+        return new SyntheticParagraph(text, false, "layout", true);
+    }
+
+    static SyntheticParagraph of(Example row) {
+        return new SyntheticParagraph(row.text(), NewsData.isSpam(row), row.kind(), row.counts());
+    }
+
+    SyntheticParagraph withText(String other) {
+        return new SyntheticParagraph(other, spam, kind, sure);
+    }
+
     /** Returns the first paragraphs of an article; those that may not be its own prose are not sure. */
     static List<SyntheticParagraph> beginning(SplicingArticle article, int size) {
         List<SyntheticParagraph> paragraphs = new ArrayList<>();

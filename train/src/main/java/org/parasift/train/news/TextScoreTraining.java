@@ -12,7 +12,6 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.KeyTable;
 import org.parasift.features.TextScorer;
-import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
@@ -33,16 +32,22 @@ final class TextScoreTraining {
     private static final String SENTENCE = "a-sentence";
     private static final int SENTENCES_AN_ARTICLE = 2;
 
-    private final TextScoreFitter spam;
-    private final int[] spamFold;
-    private final TextScoreFitter headline;
-    private final int[] headlineFold;
-    private final Optional<TextScoreFitter> subject;
-    private final int[] subjectFold;
-    private final List<Example> otherPages;
+    private final List<Folded> fitters = new ArrayList<>();
+    private final List<Example> otherPages = new ArrayList<>();
     private final List<TextScoreFitter.Score> auxiliary;
     private final int features;
     private final long seed;
+
+    /** A score's fitter with its rows. A row without a site is never held out. */
+    private record Folded(TextScoreFitter fitter, List<Example> rows) {
+        TextScoreFitter.Score without(int fold, long seed) {
+            int[] others = IntStream.range(0, rows.size())
+                    .filter(r ->
+                            rows.get(r).site().isEmpty() || fold(rows.get(r).site()) != fold)
+                    .toArray();
+            return fitter.fit(others, seed);
+        }
+    }
 
     /**
      * Extracts the training rows.
@@ -75,32 +80,24 @@ final class TextScoreTraining {
             float whose = r < labelled ? sites.of(rows.get(r)) : settings.selfWeight();
             weight[r] = whose * (NewsData.isSpam(rows.get(r)) ? SPAM_WEIGHT : 1);
         }
-        this.spam = new TextScoreFitter(NewsSettings.SPAM_SCORE, NewsData.LABELS, rows, weight, words);
-        this.spamFold = folds(rows);
+        fitters.add(
+                new Folded(new TextScoreFitter(NewsSettings.SPAM_SCORE, NewsData.LABELS, rows, weight, words), rows));
         List<Example> lines = lines(raw, data.headlines());
         float[] even = new float[lines.size()];
         Arrays.fill(even, 1);
-        this.headline = new TextScoreFitter(
-                NewsSettings.HEADLINE_SCORE, List.of(SENTENCE, NewsSettings.HEADLINE_SCORE), lines, even, words);
-        this.headlineFold = folds(lines);
+        List<String> labels = List.of(SENTENCE, NewsSettings.HEADLINE_SCORE);
+        fitters.add(new Folded(new TextScoreFitter(NewsSettings.HEADLINE_SCORE, labels, lines, even, words), lines));
         if (settings.subject().isPresent()) {
             SubjectScoreTraining subjects = new SubjectScoreTraining(data, raw, settings.textRecipe(), seed);
-            this.subject = Optional.of(subjects.fitter());
-            this.subjectFold = folds(subjects.rows());
-            this.otherPages = subjects.otherPages();
-        } else {
-            this.subject = Optional.empty();
-            this.subjectFold = new int[0];
-            this.otherPages = List.of();
+            fitters.add(new Folded(subjects.fitter(), subjects.rows()));
+            otherPages.addAll(subjects.otherPages());
         }
     }
 
     /** Trains the scores without a fold, or on all data if it is -1. */
     TextScorer without(int fold) {
         List<TextScoreFitter.Score> scores = new ArrayList<>();
-        scores.add(spam.fit(others(spamFold, fold), seed));
-        scores.add(headline.fit(others(headlineFold, fold), seed));
-        subject.ifPresent(fitter -> scores.add(fitter.fit(others(subjectFold, fold), seed)));
+        fitters.forEach(fitter -> scores.add(fitter.without(fold, seed)));
         if (fold >= 0 && !auxiliary.isEmpty()) {
             return new WithoutAuxiliary(TextScoreFitter.together(scores).compact(features));
         }
@@ -142,7 +139,8 @@ final class TextScoreTraining {
         SplittableRandom random = new SplittableRandom(17);
         for (RawArticle article : raw) {
             if (!article.title().isEmpty()) {
-                lines.add(line(article.title(), NewsSettings.HEADLINE_SCORE, article.site()));
+                lines.add(
+                        Example.ofText(article.title(), article.title(), NewsSettings.HEADLINE_SCORE, article.site()));
             }
             List<String> sentences = article.article().paragraphs().stream()
                     .map(article.article()::text)
@@ -152,28 +150,12 @@ final class TextScoreTraining {
                     .toList();
             for (int i = 0; i < SENTENCES_AN_ARTICLE && !sentences.isEmpty(); i++) {
                 String sentence = sentences.get(random.nextInt(sentences.size()));
-                lines.add(line(sentence, SENTENCE, article.site()));
+                lines.add(Example.ofText(sentence, sentence, SENTENCE, article.site()));
             }
         }
         for (int i = 0; i < headlines.size(); i += HEADLINE_SHARE) {
-            lines.add(line(headlines.get(i), NewsSettings.HEADLINE_SCORE, ""));
+            lines.add(Example.ofText(headlines.get(i), headlines.get(i), NewsSettings.HEADLINE_SCORE, ""));
         }
         return lines;
-    }
-
-    private static Example line(String text, String label, String site) {
-        return new Example(Article.of(text, List.of(text)), 0, label, "", Sure.YES, site, 0);
-    }
-
-    private static int[] folds(List<Example> rows) {
-        return rows.stream()
-                .mapToInt(row -> row.site().isEmpty() ? -1 : fold(row.site()))
-                .toArray();
-    }
-
-    private static int[] others(int[] folds, int fold) {
-        return IntStream.range(0, folds.length)
-                .filter(r -> fold < 0 || folds[r] != fold)
-                .toArray();
     }
 }

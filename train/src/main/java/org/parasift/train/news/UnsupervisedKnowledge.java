@@ -47,7 +47,7 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
         Knowledge words = Knowledge.NONE.with(lexicon);
         return settings.memory()
                 ? words.with(LineMemoryLearner.learn(
-                        raw, article -> data.clusterOf(article.article().id()), leastStories, tokenizer))
+                        raw, article -> data.clusterOf(article.article()), leastStories, tokenizer))
                 : words;
     }
 }

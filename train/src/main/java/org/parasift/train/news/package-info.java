@@ -2,8 +2,8 @@
  * Trains models of news articles: boosted trees over the features of a paragraph, among them linear scores of its words.
  * Start with {@link org.parasift.train.news.NewsTrainer}, which makes one model of {@link org.parasift.train.news.NewsData}
  * by {@link org.parasift.train.news.NewsSettings}. Then, in the order of its steps: {@code UnsupervisedKnowledge} (word
- * vectors and recurring lines, from articles without labels), {@code TextScoreTraining} (the linear scores),
- * {@code SyntheticArticles} (articles with known foreign parts) and {@code EnsembleRows} (what the trees learn from).
+ * vectors and recurring lines, from articles without labels), {@code TextScoreTraining} (the linear scores) and
+ * {@code SyntheticArticles} (articles with known foreign parts).
  *
  * <p>{@link org.parasift.train.news.BuiltInTraining} is the whole job for the built-in model, {@link
  * org.parasift.train.news.NewsPreset} that for a user's own articles: both hold parts of the data out ({@link

@@ -1,0 +1,17 @@
+package org.parasift.train.news;
+
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Changes a {@link DraftArticle}. All editors of a draft share its paragraphs and its random numbers. */
+abstract class DraftEditor {
+    final DraftArticle draft;
+    final List<SyntheticParagraph> parts;
+    final SplittableRandom random;
+
+    DraftEditor(DraftArticle draft) {
+        this.draft = draft;
+        this.parts = draft.parts;
+        this.random = draft.random;
+    }
+}
