@@ -1,14 +1,12 @@
 package org.parasift.bench;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.report.BenchException;
@@ -18,12 +16,10 @@ import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.text.BenchText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
-import picocli.CommandLine.Spec;
 
 /** Runs JMH benchmarks and writes their report. */
 @Command(
@@ -47,11 +43,9 @@ import picocli.CommandLine.Spec;
             TribuoCommands.Train.class,
             TribuoCommands.Predict.class
         },
-        sortOptions = false,
         usageHelpAutoWidth = true,
+        footerHeading = "%nSystem properties (set them in PARASIFT_JAVA_OPTS):%n",
         footer = {
-            "",
-            "System properties (set them in PARASIFT_JAVA_OPTS):",
             "  -Dbench.articles=FILE  JSON Lines articles for the builtin and trees benchmarks",
             "  -Dbench.pages=FILE     JSON Lines with an html field for the pages benchmark",
             "  -Dbench.corpus=FILE    text that replaces the generated English",
@@ -65,11 +59,8 @@ import picocli.CommandLine.Spec;
             "  parasift bench tokenizers.lucene tokenizers.parasift --forks 3",
             "  parasift bench tokenizers --against old.json"
         })
-final class BenchCommand implements Callable<Integer> {
+final class BenchCommand extends BaseCommand {
     private static final String TEXT_BENCHMARKS = "(?i)(tokenizers|foldhash|shapes|limits)(\\..*)?";
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(
             paramLabel = "NAME",
@@ -116,33 +107,30 @@ final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter terminal = spec.commandLine().getOut();
         Catalog catalog = new Catalog();
         if (list) {
-            terminal.print(catalog.list());
-            terminal.flush();
+            terminal().print(catalog.list());
+            terminal().flush();
             return 0;
         }
         comparison.requireFactorOfOne();
-        if (forks != null && forks < 1) {
-            throw usage("--forks " + forks + ": expected at least 1");
-        }
+        check(forks == null || forks >= 1, "--forks " + forks + ": expected at least 1");
         if (text != null && names.isEmpty()) {
             names.add("tokenizers");
         }
-        if (text != null && !names.stream().allMatch(name -> name.matches(TEXT_BENCHMARKS))) {
-            throw usage("--text applies only to tokenizers, foldhash, shapes and limits");
-        }
+        check(
+                text == null || names.stream().allMatch(name -> name.matches(TEXT_BENCHMARKS)),
+                "--text applies only to tokenizers, foldhash, shapes and limits");
         List<String> includes;
         try {
             includes = catalog.includes(names);
         } catch (BenchException e) {
-            throw usage(e.getMessage() == null ? "" : e.getMessage());
+            throw new ParameterException(spec.commandLine(), e.getMessage());
         }
         Report before = comparison.earlier();
         Report report = measure(includes);
-        Reports.in(out, !quick).write(stem(), report, terminal);
-        return comparison.compare(before, report, terminal);
+        Reports.in(out, !quick).write(stem(), report, terminal());
+        return comparison.compare(before, report, terminal());
     }
 
     private Report measure(List<String> includes) throws IOException {
@@ -195,9 +183,5 @@ final class BenchCommand implements Callable<Integer> {
                     + String.valueOf(text.getFileName()).replaceFirst("(?<=.)\\..*", "");
         }
         return what.toLowerCase(Locale.ROOT) + "-jdk" + Runtime.version().feature() + (quick ? "-quick" : "");
-    }
-
-    private ParameterException usage(String message) {
-        return new ParameterException(spec.commandLine(), message);
     }
 }

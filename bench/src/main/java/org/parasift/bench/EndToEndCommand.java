@@ -1,11 +1,9 @@
 package org.parasift.bench;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.process.EndToEnd;
 import org.parasift.bench.report.Report;
@@ -16,28 +14,19 @@ import org.parasift.train.corpus.CsvColumns;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** Measures the speed of whole programs. */
 @Command(
         name = "endtoend",
         description = "Times training and prediction as whole programs: Parasift, fastText (if installed) and "
                 + "Tribuo. Also reports peak memory and accuracy.",
-        sortOptions = false,
         footer = {
-            "",
-            "Examples:",
             "  parasift bench endtoend",
             "  parasift bench endtoend --data train.csv --test test.csv --systems parasift,fasttext",
             "  parasift bench endtoend --data train.csv --trainer liblinear --mb 200"
         })
-final class EndToEndCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+final class EndToEndCommand extends BaseCommand {
     @Option(
             names = "--data",
             paramLabel = "TRAIN.csv",
@@ -126,12 +115,10 @@ final class EndToEndCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter terminal = spec.commandLine().getOut();
         comparison.requireFactorOfOne();
-        if (workload.megabytes < 1 || workload.runs < 1 || workload.trainings < 1 || layout.pieces < 1) {
-            throw new ParameterException(
-                    spec.commandLine(), "--mb, --runs, --trainings and --pieces: expected at least 1");
-        }
+        check(
+                workload.megabytes > 0 && workload.runs > 0 && workload.trainings > 0 && layout.pieces > 0,
+                "--mb, --runs, --trainings and --pieces: expected at least 1");
         Report before = comparison.earlier();
         List<LabelledText> rows = data == null ? LabelledText.generated(10_000_000) : read(data);
         List<LabelledText> train = LabelledText.repeated(rows, workload.trainMegabytes * 1_000_000L);
@@ -156,10 +143,10 @@ final class EndToEndCommand implements Callable<Integer> {
                 train, texts, workload.megabytes * 1_000_000L, workload.runs, Reports.root(), training.trainer);
         Report report = (training.fastText == null ? all : all.andFastText(training.fastText))
                 .only(systems)
-                .run(info, workload.trainings, spec.commandLine().getErr()::println);
+                .run(info, workload.trainings, this::say);
         String stem = "endtoend" + (data == null ? "" : "-" + name(data).replaceFirst("\\.csv$", ""));
-        Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal);
-        return comparison.compare(before, report, terminal);
+        Reports.in(out, true).write(stem + "-jdk" + Runtime.version().feature(), report, terminal());
+        return comparison.compare(before, report, terminal());
     }
 
     private List<LabelledText> read(Path file) throws IOException {

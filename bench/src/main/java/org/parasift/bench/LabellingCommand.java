@@ -3,18 +3,15 @@ package org.parasift.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.quality.LabellingRun;
-import org.parasift.bench.report.RunInfo;
+import org.parasift.bench.report.ScoreReport;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures the benefit of the suggested labelling order. */
@@ -22,17 +19,11 @@ import picocli.CommandLine.Option;
         name = "labelling",
         description = "Compares the article order of parasift label with a random order, by adapting a model to"
                 + " the labels in articles-dev.csv.",
-        sortOptions = false,
         footer = {
-            "",
-            "Examples:",
             "  parasift bench labelling --data DIR",
             "  parasift bench labelling --data DIR --model unseen.psm --splits 20"
         })
-final class LabellingCommand implements Callable<Integer> {
-    @Mixin
-    private ScoreOptions options = new ScoreOptions();
-
+final class LabellingCommand extends ScoreCommand {
     @Option(
             names = "--model",
             paramLabel = "FILE",
@@ -47,12 +38,10 @@ final class LabellingCommand implements Callable<Integer> {
     private int splits = 10;
 
     @Override
-    public Integer call() throws IOException {
-        Path data = options.data("articles-dev.csv");
-        RunInfo info = RunInfo.here("labelling", Reports.root(), "", "", "");
-        LabellingRun run = new LabellingRun(data, options.quick() ? 1 : splits, options.quick() ? 1 : 3);
-        options.write(run.run(unseen(run), options::say), info, Map.of());
-        return 0;
+    ScoreReport measure() throws IOException {
+        Path data = data("articles-dev.csv");
+        LabellingRun run = new LabellingRun(data, quick ? 1 : splits, quick ? 1 : 3);
+        return run.run(unseen(run), this::say);
     }
 
     private Model unseen(LabellingRun run) throws IOException {
@@ -60,7 +49,7 @@ final class LabellingCommand implements Callable<Integer> {
             return ModelFile.read(model);
         }
         XGBoostLibrary.require();
-        options.say("training a model without these sites");
+        say("training a model without these sites");
         Model made = run.unseen(LabelFiles.in(Reports.root().resolve("labels")));
         if (model != null) {
             AtomicFile.write(model, file -> ModelFile.write(made, file));

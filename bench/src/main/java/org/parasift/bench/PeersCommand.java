@@ -5,14 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.RunInfo;
 import org.parasift.bench.report.ScoreReport;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Runs the Python program in {@code bench/peers} and publishes its tables. */
@@ -22,19 +19,13 @@ import picocli.CommandLine.Option;
                 "Compares accuracy and speed on one core with trafilatura, Resiliparse, jusText and datatrove's C4 and"
                         + " FineWeb filters, which it installs with pip. Requires Linux and Python. Prints and writes peers.md and"
                         + " peers.json.",
-        sortOptions = false,
         footer = {
-            "",
-            "Examples:",
             "  parasift bench html --data DIR --texts held-out.jsonl",
             "  parasift bench peers --data DIR --held-out held-out.jsonl"
         })
-final class PeersCommand implements Callable<Integer> {
+final class PeersCommand extends ScoreCommand {
     private static final String PAGES = "html/html-dev.jsonl.xz";
     private static final String ARTICLES = "text-news.jsonl.xz";
-
-    @Mixin
-    private ScoreOptions options = new ScoreOptions();
 
     @Option(
             names = "--held-out",
@@ -50,8 +41,8 @@ final class PeersCommand implements Callable<Integer> {
     private Path labels = Reports.root().resolve("train/labels/recent/test.csv");
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        Path data = options.data(PAGES, ARTICLES);
+    ScoreReport measure() throws IOException, InterruptedException {
+        Path data = data(PAGES, ARTICLES);
         for (Path file : heldOut == null ? List.of(labels) : List.of(labels, heldOut)) {
             if (!Files.isRegularFile(file)) {
                 throw new BenchException(file + ": no such file");
@@ -65,15 +56,15 @@ final class PeersCommand implements Callable<Integer> {
             List.of(script, data.resolve(PAGES), data.resolve(ARTICLES), labels, json)
                     .forEach(file -> command.add(file.toAbsolutePath().toString()));
             command.addAll(heldOut == null ? List.of() : List.of("--held-out=" + heldOut));
-            command.addAll(options.quick() ? List.of("--quick") : List.of());
+            command.addAll(quick ? List.of("--quick") : List.of());
             int code = new ProcessBuilder(command).inheritIO().start().waitFor();
             if (code != 0) {
                 throw new BenchException(script + " exited with code " + code);
             }
-            options.write(ScoreReport.read(json), info, Map.of("CPU", info.cpu() + ", load " + info.load()));
+            conditions.put("CPU", info.cpu() + ", load " + info.load());
+            return ScoreReport.read(json);
         } finally {
             Files.delete(json);
         }
-        return 0;
     }
 }

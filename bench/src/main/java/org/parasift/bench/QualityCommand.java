@@ -4,17 +4,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.quality.QualityRun;
 import org.parasift.bench.quality.RecipeVariants;
-import org.parasift.bench.report.RunInfo;
+import org.parasift.bench.report.ScoreReport;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.news.LabelFiles;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures the accuracy of the built-in paragraph model. */
@@ -23,21 +20,15 @@ import picocli.CommandLine.Option;
         header = "Measures the accuracy of the built-in paragraph model.",
         description = "Cross-validates the model by site, and scores it on spliced articles, the seeds and pages"
                 + " from other collections. Writes quality.md, quality.html and quality.json.",
-        sortOptions = false,
         footer = {
-            "",
-            "Examples:",
             "  parasift bench quality --data DIR",
             "  parasift bench quality --data DIR --models quality-models/",
             "  parasift bench quality --data DIR --quick --out quick/"
         })
-final class QualityCommand implements Callable<Integer> {
+final class QualityCommand extends ScoreCommand {
     private static final int FOLDS = 5;
     private static final int QUICK_FOLDS = 2;
     private static final int THREADS = 2;
-
-    @Mixin
-    private ScoreOptions options = new ScoreOptions();
 
     @Option(
             names = "--labels",
@@ -63,10 +54,9 @@ final class QualityCommand implements Callable<Integer> {
     private @Nullable Path models;
 
     @Override
-    public Integer call() throws IOException {
-        Path data = options.data();
+    ScoreReport measure() throws IOException {
+        Path data = data();
         XGBoostLibrary.require();
-        boolean quick = options.quick();
         QualityRun run = new QualityRun(
                 data,
                 labels.isEmpty() ? LabelFiles.in(Reports.root().resolve("labels")) : LabelFiles.of(labels),
@@ -75,9 +65,8 @@ final class QualityCommand implements Callable<Integer> {
                 THREADS,
                 seed,
                 Optional.ofNullable(models));
-        RunInfo info = RunInfo.here("quality", Reports.root(), "", "cross-validation by site", "");
         RecipeVariants recipe = RecipeVariants.of(seed, quick);
-        options.write(run.run(recipe, ablation, options::say), info, Map.of("Recipe", recipe.text()));
-        return 0;
+        conditions.put("Recipe", recipe.text());
+        return run.run(recipe, ablation, this::say);
     }
 }

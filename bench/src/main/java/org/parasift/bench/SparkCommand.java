@@ -1,37 +1,24 @@
 package org.parasift.bench;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.process.SparkRun;
 import org.parasift.bench.report.RunInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** Measures throughput on Apache Spark. */
 @Command(
         name = "spark",
         description = "Times parasift classify and parasift spark on a generated corpus and on a tenth of it.",
-        sortOptions = false,
-        footer = {
-            "",
-            "Examples:",
-            "  parasift bench spark",
-            "  parasift bench spark classify 'local[1]' 'local[8]' --mb 4000"
-        })
-final class SparkCommand implements Callable<Integer> {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+        footer = {"  parasift bench spark", "  parasift bench spark classify 'local[1]' 'local[8]' --mb 4000"})
+final class SparkCommand extends BaseCommand {
     @Parameters(
             paramLabel = "PROGRAM",
             arity = "0..*",
@@ -48,14 +35,13 @@ final class SparkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        PrintWriter progress = spec.commandLine().getErr();
         RunInfo info = RunInfo.here("spark", Reports.root(), "", "", "");
         Map<String, String> conditions = new LinkedHashMap<>();
         conditions.put("Measured", info.date() + ", commit " + info.commit() + ", " + info.jdk());
         conditions.put("Machine", info.cpu() + ", " + info.cores() + " cores, " + info.memory());
         SparkRun run = new SparkRun(Reports.root().resolve("parasift"), programs, corpus.bytes(), corpus.seed());
-        spec.commandLine().getOut().print(Reports.in(out, true).write(run.run(progress::println), conditions));
-        spec.commandLine().getOut().flush();
+        terminal().print(Reports.in(out, true).write(run.run(this::say), conditions));
+        terminal().flush();
         return 0;
     }
 }

@@ -21,7 +21,6 @@ import org.tribuo.transform.TransformationMap;
 import org.tribuo.transform.transformations.IDFTransformation;
 import org.tribuo.util.tokens.universal.UniversalTokenizer;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,7 +31,7 @@ final class TribuoCommands {
     private TribuoCommands() {}
 
     /** The options that training and prediction must share. */
-    static final class Features {
+    private abstract static class Pipeline implements Callable<Integer> {
         @Option(names = "--words-alone", description = "Use unigrams only.")
         private boolean wordsAlone;
 
@@ -43,7 +42,7 @@ final class TribuoCommands {
 
     /** Trains on labelled rows and writes a model file. */
     @Command(name = "tribuo-train", hidden = true, description = "Trains Tribuo's text pipeline, for endtoend.")
-    static final class Train implements Callable<Integer> {
+    static final class Train extends Pipeline {
         @Option(names = "--trainer", description = "logistic or liblinear, with Tribuo's defaults.")
         private String trainer = "logistic";
 
@@ -59,9 +58,6 @@ final class TribuoCommands {
         @Parameters(paramLabel = "MODEL")
         private Path model = Path.of("");
 
-        @Mixin
-        private Features features = new Features();
-
         @Override
         public Integer call() throws IOException {
             List<LabelledText> texts = CorpusReader.readCsv(rows, CsvColumns.USUAL).counted().stream()
@@ -74,7 +70,7 @@ final class TribuoCommands {
             if (idf) {
                 fit = new TransformTrainer<>(fit, new TransformationMap(List.of(new IDFTransformation())), false, true);
             }
-            features.pipeline().train(texts, fit).serializeToFile(model);
+            pipeline().train(texts, fit).serializeToFile(model);
             return 0;
         }
     }
@@ -84,7 +80,7 @@ final class TribuoCommands {
             name = "tribuo-predict",
             hidden = true,
             description = "Classifies texts with a Tribuo model, for endtoend.")
-    static final class Predict implements Callable<Integer> {
+    static final class Predict extends Pipeline {
         @Spec
         private CommandSpec spec = CommandSpec.create();
 
@@ -94,12 +90,9 @@ final class TribuoCommands {
         @Parameters(paramLabel = "TEXTS")
         private Path texts = Path.of("");
 
-        @Mixin
-        private Features features = new Features();
-
         @Override
         public Integer call() throws IOException {
-            TribuoPipeline pipeline = features.pipeline();
+            TribuoPipeline pipeline = pipeline();
             var out = spec.commandLine().getOut();
             var trained = TribuoPipeline.load(model);
             try (Stream<String> lines = Files.lines(texts)) {
