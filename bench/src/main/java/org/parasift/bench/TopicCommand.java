@@ -29,7 +29,12 @@ final class TopicCommand extends ScoreCommand {
 
     @Override
     ScoreReport measure() throws IOException {
-        Path data = data(TopicData.POOL, TopicData.DEVELOPMENT, TopicData.MULTILINGUAL_DEVELOPMENT, TopicRun.RECENT, TopicRun.OLDER);
+        Path data = data(
+                TopicData.POOL,
+                TopicData.DEVELOPMENT,
+                TopicData.MULTILINGUAL_DEVELOPMENT,
+                TopicRun.RECENT,
+                TopicRun.OLDER);
         Model measured = model == null ? ParagraphClassifier.builtIn().model() : ModelFile.read(model);
         conditions.put("Model", model == null ? "built-in" : String.valueOf(model.getFileName()));
         return new TopicRun(measured).run(data, Reports.root().resolve("train/labels"));

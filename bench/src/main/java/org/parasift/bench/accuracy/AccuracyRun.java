@@ -17,7 +17,6 @@ import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.report.TableValue.Estimate;
-import org.parasift.train.eval.Binomial;
 
 /**
  * Trains every system on {@code NAME-train.csv} and measures its accuracy on {@code NAME-test.csv}, for each dataset.
@@ -116,18 +115,14 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
                     "who | accuracy | points lost | CPU s | model MB | settings | chosen",
                     rows));
         }
-        String input = "settings were selected on training rows only; baselines received the rows in random " + "order";
+        String input = "settings were selected on training rows only; baselines received the rows in random order";
         return new ScoreReport("accuracy", "Text classification accuracy", tables, hashes, input);
     }
 
     static List<Object> row(TunedCompetitor.Result result, TunedCompetitor.Result whole, int rows) {
-        Estimate accuracy = new Estimate(
-                (double) result.right() / rows,
-                Binomial.lowerBound(result.right(), rows, 0.975),
-                Binomial.upperBound(result.right(), rows, 0.975));
         return List.of(
                 result.who(),
-                TableValue.percent(accuracy),
+                TableValue.percent(Estimate.binomial(result.right(), rows)),
                 result.equals(whole)
                         ? TableValue.formatted("")
                         : TableValue.formatted("%.2f", 100.0 * (whole.right() - result.right()) / rows),

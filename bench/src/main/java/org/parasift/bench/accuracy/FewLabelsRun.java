@@ -25,6 +25,7 @@ import org.parasift.bench.report.Table;
 import org.parasift.bench.report.TableValue;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.classify.Model;
+import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;
@@ -130,14 +131,8 @@ public final class FewLabelsRun {
     }
 
     private static Corpus subset(Corpus corpus, List<Example> rows) {
-        return new Corpus(
-                corpus.name(),
-                corpus.file(),
-                true,
-                rows.stream().map(Example::article).toList(),
-                rows,
-                corpus.hashes(),
-                0);
+        List<Article> articles = rows.stream().map(Example::article).toList();
+        return new Corpus(corpus.name(), corpus.file(), true, articles, rows, corpus.hashes(), 0);
     }
 
     /** Adds a row per system; {@code test} selects the test rows, given those that were not drawn. */
@@ -176,19 +171,8 @@ public final class FewLabelsRun {
     private Map<String, Learner> systems() {
         Map<String, Learner> systems = new LinkedHashMap<>();
         systems.put(PARASIFT, this::defaultRun);
-        systems.put(
-                TF_IDF,
-                draw -> correct(
-                        draw,
-                        Fitter.fit(
-                                draw.train().counted(),
-                                Recipes.named("words").orElseThrow(),
-                                TrainerSpec.parse("liblinear(cost=30)"),
-                                1)));
-        systems.put(
-                "Parasift, settings for large data",
-                draw -> correct(
-                        draw, Fitter.fit(draw.train().counted(), TrainRun.usualRecipe(true), TrainerSpec.USUAL, 1)));
+        systems.put(TF_IDF, fixed(Recipes.named("words").orElseThrow(), TrainerSpec.parse("liblinear(cost=30)")));
+        systems.put("Parasift, settings for large data", fixed(TrainRun.usualRecipe(true), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
             TunedCompetitor fastText = new TunedCompetitor.Peer(
@@ -198,6 +182,10 @@ public final class FewLabelsRun {
                     draw -> fastText.run(draw, folder, progress).get(0).right());
         }
         return systems;
+    }
+
+    private static Learner fixed(FeatureRecipe recipe, TrainerSpec trainer) {
+        return draw -> correct(draw, Fitter.fit(draw.train().counted(), recipe, trainer, 1));
     }
 
     private long defaultRun(TextDataset draw) throws IOException {

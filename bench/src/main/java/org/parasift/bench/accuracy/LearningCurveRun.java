@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -22,6 +21,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
@@ -78,11 +78,9 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
                         List.of(table),
                         unseen.hashes(),
                         unseen.articles().size() + " articles, " + splits + " random splits")
-                .withFinding(String.format(
-                        Locale.ROOT,
+                .withFinding(
                         "Fine-tuning raises spam F1 on held-out sites from %.3f to %.3f.",
-                        f1(base).getAverage(),
-                        f1(tuned).getAverage()));
+                        f1(base).getAverage(), f1(tuned).getAverage());
     }
 
     private static Halves halves(Split split, int seed) {
@@ -108,11 +106,9 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         return halves.parallelStream()
                 .map(half -> {
                     Model model = train.apply(half);
-                    ParagraphClassifier classifier = ParagraphClassifier.of(model);
-                    return Decisions.of(
-                                    model.labels(),
-                                    Evaluation.predictions(classifier, model.labels(), half.test()),
-                                    model.policy())
+                    List<Prediction> predictions =
+                            Evaluation.predictions(ParagraphClassifier.of(model), model.labels(), half.test());
+                    return Decisions.of(model.labels(), predictions, model.policy())
                             .orElseThrow();
                 })
                 .toList();

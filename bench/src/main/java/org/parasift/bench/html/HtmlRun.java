@@ -42,6 +42,7 @@ public final class HtmlRun {
     private static final int FOLDS = 4;
     private static final int QUICK_PAGES = 40;
     private static final String OURS = "Parasift";
+    private static final String TRAFILATURA = "trafilatura 2.2.0";
 
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final List<LabelledPage> pages;
@@ -90,7 +91,7 @@ public final class HtmlRun {
                     anyTopic.textOnly().clean(page.page()).text());
         }
         measureRules(anyTopic, models);
-        addStored("trafilatura 2.2.0", data.resolve(FILES.get(2)));
+        addStored(TRAFILATURA, data.resolve(FILES.get(2)));
         addStored("Readability 0.6.0", data.resolve(FILES.get(3)));
         texts.forEach((system, own) -> results.put(
                 system,
@@ -165,53 +166,41 @@ public final class HtmlRun {
                         + " Intervals are 95%, clustered by site. Features and settings were developed on all folds but"
                         + " the first. The text model behind --text-only was trained on some of these sites.",
                 page -> true);
+        Predicate<LabelledPage> firstFold = page -> page.fold(FOLDS) == 0;
         Table untouched = table(
                 "First fold",
                 "These sites were not used to develop the model's features or settings. The rules for hidden paragraphs, repeats and comments were written after inspecting their errors.",
-                page -> page.fold(FOLDS) == 0);
-        String finding = String.format(
-                Locale.ROOT,
-                "In cross-validation by site, Parasift scores an F1 of %.3f and trafilatura %.3f; on the first fold, which was not used to develop the features, %.3f and %.3f.",
-                f1(results.getOrDefault(OURS, List.of())).value(),
-                f1(results.getOrDefault("trafilatura 2.2.0", List.of())).value(),
-                firstFold(OURS),
-                firstFold("trafilatura 2.2.0"));
-        return new ScoreReport(
-                        "html",
-                        "Article extraction from HTML",
-                        List.of(
-                                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"),
-                                untouched,
-                                new Table(
-                                        "Hand-set rules",
-                                        "The change on all sites when one rule is switched off. The ground truth omits most headlines, standfirsts, captions and tables, so F1 does not reward the rules that keep them.",
-                                        "Rule switched off | Pages changed | Characters kept | F1, in points | Recall, in points",
-                                        rules)),
-                        hashes,
-                        pages.size() + " pages from "
-                                + pages.stream()
-                                        .map(LabelledPage::site)
-                                        .distinct()
-                                        .count() + " sites")
-                .withFinding(finding);
+                firstFold);
+        Table withoutRules = new Table(
+                "Hand-set rules",
+                "The change on all sites when one rule is switched off. The ground truth omits most headlines, standfirsts, captions and tables, so F1 does not reward the rules that keep them.",
+                "Rule switched off | Pages changed | Characters kept | F1, in points | Recall, in points",
+                rules);
+        List<Table> tables = List.of(
+                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"), untouched, withoutRules);
+        long sites = pages.stream().map(LabelledPage::site).distinct().count();
+        String input = pages.size() + " pages from " + sites + " sites";
+        return new ScoreReport("html", "Article extraction from HTML", tables, hashes, input)
+                .withFinding(
+                        "In cross-validation by site, Parasift scores an F1 of %.3f and trafilatura %.3f; on the first fold, which was not used to develop the features, %.3f and %.3f.",
+                        f1(results(OURS, page -> true)).value(),
+                        f1(results(TRAFILATURA, page -> true)).value(),
+                        f1(results(OURS, firstFold)).value(),
+                        f1(results(TRAFILATURA, firstFold)).value());
     }
 
-    private double firstFold(String system) {
-        return mean(
-                results.getOrDefault(system, List.of()).stream()
-                        .filter(result -> result.page.fold(FOLDS) == 0)
-                        .toList(),
-                result -> result.forgiving.f1());
+    private List<Result> results(String system, Predicate<LabelledPage> selected) {
+        return results.getOrDefault(system, List.of()).stream()
+                .filter(result -> selected.test(result.page))
+                .toList();
     }
 
     private Table table(String title, String text, Predicate<LabelledPage> selected) {
         List<List<Object>> rows = new ArrayList<>();
         for (boolean english : new boolean[] {true, false}) {
-            results.forEach((system, all) -> {
-                List<Result> own = all.stream()
-                        .filter(result -> selected.test(result.page)
-                                && result.page.language().equals("en") == english)
-                        .toList();
+            for (String system : results.keySet()) {
+                List<Result> own =
+                        results(system, selected.and(page -> page.language().equals("en") == english));
                 if (!own.isEmpty()) {
                     rows.add(List.of(
                             english ? "English" : "Other",
@@ -225,7 +214,7 @@ public final class HtmlRun {
                                     .filter(result -> result.strict.recall() < 0.5)
                                     .count()));
                 }
-            });
+            }
         }
         return new Table(
                 title,

@@ -27,8 +27,8 @@ import org.tribuo.util.tokens.universal.UniversalTokenizer;
 public class ScoreBench {
     static final double APART = 1e-5;
 
-    private final List<LabelledText> texts = LabelledText.generatedUpTo(4_000_000);
-    private final SameWeights weights = SameWeights.of(texts);
+    final List<LabelledText> texts = LabelledText.generatedUpTo(4_000_000);
+    final SameWeights weights = SameWeights.of(texts);
     private final ParagraphClassifier classifier = ParagraphClassifier.of(weights.ours());
     private final Session session = classifier.session();
     private final TribuoPipeline universal = new TribuoPipeline(new UniversalTokenizer());
@@ -90,14 +90,6 @@ public class ScoreBench {
         Prediction<org.tribuo.classification.Label> prediction =
                 weights.trained().predict(pipeline.extract(text));
         return prediction.getOutput().getScore();
-    }
-
-    SameWeights weights() {
-        return weights;
-    }
-
-    List<LabelledText> texts() {
-        return texts;
     }
 
     /** Returns the sum over all texts in millionths, for tests and to prevent dead-code elimination. */

@@ -9,7 +9,6 @@ import org.parasift.bench.report.Table;
 import org.parasift.classify.Model;
 import org.parasift.train.news.CrossValidation;
 import org.parasift.train.news.NewsData;
-import org.parasift.train.news.NewsDecisions;
 
 /** Measures the contribution of each part of the recipe by training the same folds without it. */
 final class Ablation {
@@ -17,20 +16,15 @@ final class Ablation {
 
     static Table table(
             ValidationResults reference,
-            NewsData all,
             SortedMap<String, Function<NewsData, Model>> variants,
             int threads,
             Consumer<String> progress) {
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(row("all parts", reference, all));
+        rows.add(row("all parts", reference));
         variants.forEach((name, trainer) -> {
             progress.accept(name);
             CrossValidation heldOut = CrossValidation.fit(reference.heldOut().folds(), trainer, threads, what -> {});
-            rows.add(row(
-                    name,
-                    new ValidationResults(
-                            heldOut, NewsDecisions.ofBuiltIn(heldOut), reference.sets(), reference.seed()),
-                    all));
+            rows.add(row(name, ValidationResults.of(heldOut, reference.sets(), reference.seed())));
         });
         StringBuilder head = new StringBuilder("Recipe");
         reference.sets().names().forEach(set -> head.append(" | " + set + ": average precision"));
@@ -42,12 +36,12 @@ final class Ablation {
                 rows);
     }
 
-    private static List<Object> row(String name, ValidationResults results, NewsData all) {
+    private static List<Object> row(String name, ValidationResults results) {
         List<Object> row = new ArrayList<>(List.of(name));
         results.bySet()
                 .values()
                 .forEach(set -> row.add(SpamScores.of(set, results.seed()).averagePrecision()));
-        results.spliced(TestSplices.LAYERED, all).values().forEach(kind -> row.add(results.dropped(kind)));
+        results.spliced(TestSplices.LAYERED).values().forEach(kind -> row.add(results.dropped(kind)));
         return row;
     }
 }

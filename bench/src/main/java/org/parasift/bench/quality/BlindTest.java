@@ -2,7 +2,6 @@ package org.parasift.bench.quality;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
@@ -47,12 +46,11 @@ public final class BlindTest {
                         List.of(table.withChart("Spam F1, higher is better", "F1", "Classifier")),
                         data.hashes(),
                         articles + " articles")
-                .withFinding(String.format(
-                        Locale.ROOT,
+                .withFinding(
                         "On %d articles from unseen sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
                         articles,
                         own.get(0).f1().value(),
-                        100 * own.get(0).kept().value()));
+                        100 * own.get(0).kept().value());
     }
 
     /** Cleans each article and predicts spam for the lines that are removed. Uncertain rows are skipped. */

@@ -21,7 +21,8 @@ import org.parasift.train.news.SplicingPool;
  * @param unlabelled the pool whose inserted prose comes from unlabelled articles, grouped by the collection's topic tags
  */
 record HeldOutPools(SplicingPool labelled, SplicingPool unlabelled) {
-    static HeldOutPools of(NewsFolds folds, int fold, NewsData data, LabelledSets sets) {
+    static HeldOutPools of(NewsFolds folds, int fold, LabelledSets sets) {
+        NewsData data = folds.data();
         List<SplicingArticle> hosts = labelled(folds.labelled(fold), LabelledSets.DEV, data, sets);
         List<SplicingArticle> others = labelled(folds.labelled(fold), LabelledSets.OTHER, data, sets);
         List<String> headlines = folds.raw(fold).stream()

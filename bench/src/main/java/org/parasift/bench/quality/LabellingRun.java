@@ -8,14 +8,12 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.Model;
@@ -82,13 +80,10 @@ public record LabellingRun(Path folder, int splits, int draws) {
             return new Figures(scores.label(NewsData.SPAM).f1(), scores.averagePrecision());
         }
 
-        static Figures mean(List<Figures> all) {
+        static <T> Figures mean(List<T> all, Function<T, Figures> figures) {
             return new Figures(
-                    all.stream().mapToDouble(Figures::f1).average().orElse(0),
-                    all.stream()
-                            .mapToDouble(Figures::averagePrecision)
-                            .average()
-                            .orElse(0));
+                    all.stream().map(figures).collect(Collectors.averagingDouble(Figures::f1)),
+                    all.stream().map(figures).collect(Collectors.averagingDouble(Figures::averagePrecision)));
         }
     }
 
@@ -136,13 +131,12 @@ public record LabellingRun(Path folder, int splits, int draws) {
                 new ArrayList<>(new TreeSet<>(Arrays.stream(cluster).boxed().toList()));
         Collections.shuffle(clusters, new Random(number));
         Set<Integer> tested = new HashSet<>(clusters.subList(0, clusters.size() / TEST_SHARE));
-        Map<Boolean, List<Article>> parts = IntStream.range(0, cluster.length)
-                .boxed()
-                .collect(Collectors.partitioningBy(
-                        a -> tested.contains(cluster[a]),
-                        Collectors.mapping(all.articles()::get, Collectors.toList())));
-        List<Article> pool = parts.getOrDefault(false, List.of());
-        List<Example> rows = only(all, ids(parts.getOrDefault(true, List.of()))).counted();
+        List<Article> pool = new ArrayList<>();
+        List<Article> test = new ArrayList<>();
+        for (int a = 0; a < cluster.length; a++) {
+            (tested.contains(cluster[a]) ? test : pool).add(all.articles().get(a));
+        }
+        List<Example> rows = only(all, test).counted();
         SiteAdapter adapter = new SiteAdapter(model, pool);
         List<Figures> random = new ArrayList<>();
         for (int size : sizes) {
@@ -151,21 +145,22 @@ public record LabellingRun(Path folder, int splits, int draws) {
                 List<Article> mixed = new ArrayList<>(pool);
                 Collections.shuffle(mixed, new Random(1000L * number + draw));
                 drawn.add(Figures.of(
-                        adapter.adapted(only(all, ids(mixed.subList(0, Math.min(size, mixed.size())))), SEED), rows));
+                        adapter.adapted(only(all, mixed.subList(0, Math.min(size, mixed.size()))), SEED), rows));
             }
-            random.add(Figures.mean(drawn));
+            random.add(Figures.mean(drawn, figures -> figures));
         }
         Set<Integer> labelled = new LinkedHashSet<>();
         List<Figures> chosen = new ArrayList<>();
         Model now = model;
-        Figures stopped = Figures.of(model, rows);
+        Figures none = Figures.of(model, rows);
+        Figures stopped = none;
         int stop = -1;
         while (chosen.size() < sizes.size()) {
             LabellingOrder.of(ParagraphClassifier.of(now), pool, labelled).stream()
                     .limit(STEP)
                     .forEach(labelled::add);
             List<Article> known = labelled.stream().map(pool::get).toList();
-            Corpus taught = inOrder(only(all, ids(known)), known);
+            Corpus taught = inOrder(only(all, known), known);
             now = adapter.adapted(taught, SEED);
             Figures figures = Figures.of(now, rows);
             if (labelled.size() >= Math.min(sizes.get(chosen.size()), pool.size())) {
@@ -178,22 +173,17 @@ public record LabellingRun(Path folder, int splits, int draws) {
                 stop = settled ? labelled.size() : stop;
             }
         }
-        return new Split(
-                Figures.of(model, rows),
-                Figures.of(adapter.adapted(only(all, ids(pool)), SEED), rows),
-                chosen,
-                random,
-                stop,
-                stopped);
+        return new Split(none, Figures.of(adapter.adapted(only(all, pool), SEED), rows), chosen, random, stop, stopped);
     }
 
     private static Set<String> ids(List<Article> articles) {
         return articles.stream().map(Article::id).collect(Collectors.toSet());
     }
 
-    private static Corpus only(Corpus all, Set<String> ids) {
-        return all.without(
-                ids(all.articles()).stream().filter(id -> !ids.contains(id)).collect(Collectors.toSet()));
+    private static Corpus only(Corpus all, List<Article> articles) {
+        Set<String> others = new HashSet<>(ids(all.articles()));
+        others.removeAll(ids(articles));
+        return all.without(others);
     }
 
     private static Corpus inOrder(Corpus corpus, List<Article> articles) {
@@ -206,9 +196,9 @@ public record LabellingRun(Path folder, int splits, int draws) {
         for (int size = 0; size < sizes.size(); size++) {
             int at = size;
             boolean last = size == sizes.size() - 1;
-            Figures chosen = mean(splits, split -> split.chosen.get(at));
-            Figures random = mean(splits, split -> split.random.get(at));
-            Figures twice = last ? random : mean(splits, split -> split.random.get(at + 1));
+            Figures chosen = Figures.mean(splits, split -> split.chosen.get(at));
+            Figures random = Figures.mean(splits, split -> split.random.get(at));
+            Figures twice = last ? random : Figures.mean(splits, split -> split.random.get(at + 1));
             long won = splits.stream()
                     .filter(split ->
                             !last && split.chosen.get(at).averagePrecision >= split.random.get(at + 1).averagePrecision)
@@ -229,10 +219,6 @@ public record LabellingRun(Path folder, int splits, int draws) {
                 "labelled articles | F1, chosen | F1, random | F1, twice as many random | precision, chosen"
                         + " | precision, random | precision, twice as many random | goal reached",
                 rows);
-    }
-
-    private static Figures mean(List<Split> splits, Function<Split, Figures> figures) {
-        return Figures.mean(splits.stream().map(figures).toList());
     }
 
     private static Table ends(List<Split> splits) {

@@ -58,18 +58,12 @@ final class OtherLanguages {
                 add(byKind, "whole pages as text or Markdown", cleaner, text);
                 add(byKind, "story with " + MARGIN + " lines on each side", cleaner, text.around(MARGIN));
                 add(byKind, "headline to end of story", cleaner, text.around(0));
-                add(
-                        byLanguage,
-                        pages.getOrDefault(text.language(), 0L) < MIN_PAGES ? "others" : text.language(),
-                        cleaner,
-                        text);
+                boolean few = pages.getOrDefault(text.language(), 0L) < MIN_PAGES;
+                add(byLanguage, few ? "others" : text.language(), cleaner, text);
             } else {
                 boolean scraped = text.language().equals(OtherLanguageTraining.SCRAPED);
-                add(
-                        byKind,
-                        scraped ? "scraped articles, model-labelled" : "paragraphs and headings of pages",
-                        cleaner,
-                        text);
+                String kind = scraped ? "scraped articles, model-labelled" : "paragraphs and headings of pages";
+                add(byKind, kind, cleaner, text);
             }
         }
         return List.of(

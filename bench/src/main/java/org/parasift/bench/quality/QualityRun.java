@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -81,8 +80,8 @@ public record QualityRun(
                         folds + 1,
                         () -> BuiltInTraining.models(sites, recipe.settings(), seed, threads, progress));
         CrossValidation bySite = CrossValidation.of(sites, models.subList(0, folds));
-        NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite);
-        ValidationResults results = new ValidationResults(bySite, decisions, sets, seed);
+        ValidationResults results = ValidationResults.of(bySite, sets, seed);
+        NewsDecisions decisions = results.decisions();
         UnseenData unseen = new UnseenData(ParagraphClassifier.of(decisions.applyTo(models.get(folds))), seed);
         Map<String, List<Prediction>> main = HeldOutSets.read(folder, all).predict(bySite, decisions);
 
@@ -106,8 +105,8 @@ public record QualityRun(
                         row.counts() && !NewsData.isSpam(row) && row.text().length() > QUOTATION)
                 .map(Example::text)
                 .toList();
-        tables.add(RuleAblation.table(bySite, decisions, sets, foreign, seed));
-        tables.add(spliced(results, all));
+        tables.add(RuleAblation.table(results, foreign));
+        tables.add(spliced(results));
         tables.add(unseen.seeds(CorpusReader.readSeeds(seeds)));
         Path pages = folder.resolve("pages-eval.csv");
         if (Files.exists(pages)) {
@@ -118,17 +117,15 @@ public record QualityRun(
             CrossValidation first = CrossValidation.of(
                     sites,
                     bySite.models().stream().map(QualityRun::withoutSecondTrees).toList());
-            ValidationResults alone = new ValidationResults(first, NewsDecisions.ofBuiltIn(first), sets, seed);
-            tables.add(Ablation.table(alone, all, recipe.others(sets), threads, progress));
+            ValidationResults alone = ValidationResults.of(first, sets, seed);
+            tables.add(Ablation.table(alone, recipe.others(sets), threads, progress));
         }
         tables.add(DetailTables.worst(results));
         SpamScores older = SpamScores.of(main.values().iterator().next(), seed);
         return new ScoreReport("quality", "Accuracy of the built-in model", tables, all.hashes(), describe(all, sets))
-                .withFinding(String.format(
-                        Locale.ROOT,
+                .withFinding(
                         "On older articles from held-out sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
-                        older.f1().value(),
-                        100 * older.kept().value()));
+                        older.f1().value(), 100 * older.kept().value());
     }
 
     private static Model withoutSecondTrees(Model model) {
@@ -145,13 +142,13 @@ public record QualityRun(
                 .toList());
     }
 
-    private Table spliced(ValidationResults results, NewsData all) {
+    private Table spliced(ValidationResults results) {
         List<List<Object>> rows = new ArrayList<>();
         StringBuilder text =
                 new StringBuilder("Text from unrelated articles, inserted into held-out articles of " + LabelledSets.DEV
                         + " by generators that are not used in training. Dropping a true title is an error.");
         for (TestSplices generator : TestSplices.values()) {
-            results.spliced(generator, all)
+            results.spliced(generator)
                     .forEach((kind, predictions) ->
                             rows.add(List.of(generator.title, kind, predictions.size(), results.dropped(predictions))));
             text.append(" " + generator.title + ": " + generator.description + ".");

@@ -3,8 +3,8 @@ package org.parasift.bench.quality;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.bench.report.Table;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Model;
@@ -12,38 +12,33 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
-import org.parasift.train.news.CrossValidation;
 import org.parasift.train.news.HeldOutSets;
 import org.parasift.train.news.NewsData;
-import org.parasift.train.news.NewsDecisions;
+import org.parasift.train.news.NewsFolds;
 
 /** Measures each hand-set rule for text by cleaning held-out articles with and without it. */
 final class RuleAblation {
     private RuleAblation() {}
 
     /** Returns the table; {@code foreign} has paragraphs in other languages, which are quoted in synthetic articles. */
-    static Table table(
-            CrossValidation bySite, NewsDecisions decisions, LabelledSets sets, List<String> foreign, long seed) {
+    static Table table(ValidationResults results, List<String> foreign) {
+        NewsFolds sites = results.heldOut().folds();
         List<List<Example>> real = new ArrayList<>();
         List<List<Example>> synthetic = new ArrayList<>();
-        for (int fold = 0; fold < bySite.folds().folds(); fold++) {
-            real.add(bySite.folds().labelled(fold).stream()
-                    .filter(Example::counts)
-                    .toList());
-            synthetic.add(new ArrayList<>(HeldOutSets.unusual(bySite.folds(), fold, foreign, seed)));
-            TestSplices.LAYERED
-                    .make(HeldOutPools.of(bySite.folds(), fold, bySite.folds().data(), sets), seed)
-                    .stream()
-                    .filter(Example::counts)
-                    .forEach(synthetic.get(fold)::add);
+        for (int fold = 0; fold < sites.folds(); fold++) {
+            real.add(sites.labelled(fold).stream().filter(Example::counts).toList());
+            synthetic.add(new ArrayList<>(HeldOutSets.unusual(sites, fold, foreign, results.seed())));
+            synthetic.get(fold).addAll(results.inserted(TestSplices.LAYERED, fold));
         }
-        List<Model> models = bySite.models().stream().map(decisions::applyTo).toList();
+        List<Model> models = results.heldOut().models().stream()
+                .map(results.decisions()::applyTo)
+                .toList();
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(row("none", models, model -> model, real, synthetic));
+        rows.add(row("none", models.stream(), real, synthetic));
         for (FixedRule rule : FixedRule.values()) {
             if (!rule.isForMarkup()) {
                 String name = rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-                rows.add(row(name, models, model -> model.without(rule), real, synthetic));
+                rows.add(row(name, models.stream().map(model -> model.without(rule)), real, synthetic));
             }
         }
         return new Table(
@@ -55,13 +50,9 @@ final class RuleAblation {
     }
 
     private static List<Object> row(
-            String name,
-            List<Model> models,
-            UnaryOperator<Model> change,
-            List<List<Example>> real,
-            List<List<Example>> synthetic) {
+            String name, Stream<Model> models, List<List<Example>> real, List<List<Example>> synthetic) {
         List<ParagraphClassifier> classifiers =
-                models.stream().map(change).map(ParagraphClassifier::of).toList();
+                models.map(ParagraphClassifier::of).toList();
         List<Object> row = new ArrayList<>(List.of(name));
         for (List<List<Example>> folds : List.of(real, synthetic)) {
             List<Example> wrong = IntStream.range(0, folds.size())

@@ -21,6 +21,11 @@ import org.parasift.train.news.NewsDecisions;
  * @param seed the random seed for splices and bootstraps
  */
 record ValidationResults(CrossValidation heldOut, NewsDecisions decisions, LabelledSets sets, long seed) {
+    /** Selects the calibration and thresholds as for the built-in model. */
+    static ValidationResults of(CrossValidation heldOut, LabelledSets sets, long seed) {
+        return new ValidationResults(heldOut, NewsDecisions.ofBuiltIn(heldOut), sets, seed);
+    }
+
     List<Prediction> predictions() {
         return decided(heldOut.predictions());
     }
@@ -34,14 +39,12 @@ record ValidationResults(CrossValidation heldOut, NewsDecisions decisions, Label
     }
 
     /** Predicts the inserted rows of spliced articles, by kind. */
-    Map<String, List<Prediction>> spliced(TestSplices splices, NewsData data) {
+    Map<String, List<Prediction>> spliced(TestSplices splices) {
         Map<String, List<Prediction>> byKind = new LinkedHashMap<>();
         TestSplices.KINDS.forEach(kind -> byKind.put(kind, new ArrayList<>()));
         byKind.put(TestSplices.TITLE, new ArrayList<>());
         for (int fold = 0; fold < heldOut.folds().folds(); fold++) {
-            List<Example> rows = splices.make(HeldOutPools.of(heldOut.folds(), fold, data, sets), seed).stream()
-                    .filter(Example::counts)
-                    .toList();
+            List<Example> rows = inserted(splices, fold);
             for (Prediction row :
                     decided(Evaluation.predictions(heldOut.classifiers().get(fold), NewsData.LABELS, rows))) {
                 byKind.computeIfAbsent(row.example().kind(), kind -> new ArrayList<>())
@@ -49,6 +52,13 @@ record ValidationResults(CrossValidation heldOut, NewsDecisions decisions, Label
             }
         }
         return byKind;
+    }
+
+    /** Returns the rows that a generator inserts into a fold's articles. */
+    List<Example> inserted(TestSplices splices, int fold) {
+        return splices.make(HeldOutPools.of(heldOut.folds(), fold, sets), seed).stream()
+                .filter(Example::counts)
+                .toList();
     }
 
     /** Estimates the fraction of rows that are dropped, with an interval by article. */

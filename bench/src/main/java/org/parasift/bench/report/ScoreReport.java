@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +41,11 @@ public record ScoreReport(
         return new ScoreReport(name, title, tables, hashes, input, sentence);
     }
 
+    /** Returns a copy with a finding that is formatted independently of the locale. */
+    public ScoreReport withFinding(String format, Object... values) {
+        return withFinding(String.format(Locale.ROOT, format, values));
+    }
+
     /** Lays out the report; {@code conditions} describe the run, by name. */
     public ReportPage page(Map<String, String> conditions) {
         Map<String, String> all = new LinkedHashMap<>(conditions);
@@ -69,12 +74,10 @@ public record ScoreReport(
 
     /** Reads what {@link #json} wrote. Older files have no name or title and get {@code stem} for both. */
     static ScoreReport read(JsonNode json, String stem) {
-        List<Table> tables = new ArrayList<>();
-        json.path("tables").forEach(table -> tables.add(TableJson.read(table)));
         return new ScoreReport(
                 json.path("name").asText(stem),
                 json.path("title").asText(stem),
-                tables,
+                json.path("tables").valueStream().map(TableJson::read).toList(),
                 new TreeMap<>(strings(json.path("sha256"))),
                 json.path("run").path(INPUT).asText(),
                 json.path("finding").asText());

@@ -2,6 +2,7 @@ package org.parasift.bench.report;
 
 import java.util.Locale;
 import java.util.Optional;
+import org.parasift.train.eval.Binomial;
 
 /**
  * One cell of a {@link Table}.
@@ -13,6 +14,13 @@ import java.util.Optional;
 public record TableValue(String text, Object json, boolean isNumber, boolean isStrong) {
     /** A value with its confidence interval. */
     public record Estimate(double value, double low, double high) {
+        /** Returns a fraction with its exact binomial 95% interval. */
+        public static Estimate binomial(int count, int total) {
+            double fraction = (double) count / Math.max(1, total);
+            return new Estimate(
+                    fraction, Binomial.lowerBound(count, total, 0.975), Binomial.upperBound(count, total, 0.975));
+        }
+
         private Estimate rounded() {
             return new Estimate(round(value), round(low), round(high));
         }

@@ -25,7 +25,6 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.eval.Binomial;
 import org.parasift.train.topic.TopicArticle;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicLabel;
@@ -43,18 +42,13 @@ public final class TopicRun {
     private static final List<Double> THRESHOLDS = List.of(0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6);
 
     /** The baseline's word stems, taken from the definition of geopolitics and not tuned. */
-    private static final List<String> KEYWORDS =
-            List.of(("war, diplomac, diplomat, embass, foreign minist, treaty, alliance, nato,"
-                            + " united nations, border, espionage, tariff, sanction, military, troop, missile, nuclear, invasion,"
-                            + " ceasefire, insurgen, coup, rebel, militia, terroris, bandit, election, uprising, repression")
-                    .split(", "));
+    private static final String KEYWORDS = "war, diplomac, diplomat, embass, foreign minist, treaty, alliance, nato,"
+            + " united nations, border, espionage, tariff, sanction, military, troop, missile, nuclear, invasion,"
+            + " ceasefire, insurgen, coup, rebel, militia, terroris, bandit, election, uprising, repression";
 
     /** Matches a stem at the start of a word; the two shortest, as in "warm" and "couple", only as whole words. */
     private static final Pattern KEYWORD =
-            Pattern.compile("\\b(?!(?:war|coup)(?!s?\\b))(?:" + String.join("|", KEYWORDS) + ")");
-
-    /** Each side of a 95% interval. */
-    private static final double ONE_SIDED = 0.975;
+            Pattern.compile("\\b(?!(?:war|coup)(?!s?\\b))(?:" + KEYWORDS.replace(", ", "|") + ")");
 
     private final ArticleCleaner cleaner;
 
@@ -94,14 +88,13 @@ public final class TopicRun {
         List<Topic> geopolitics = topics(tested, TopicLabel.GEOPOLITICS);
         String input = tested.size() + " test and " + results.size() + " development articles, model-labelled";
         return new ScoreReport("topic", "Topic model", tables, hashes, input)
-                .withFinding(String.format(
-                        Locale.ROOT,
+                .withFinding(
                         "On the English test set, the topic model drops %d of %d off-topic articles and %d of %d"
                                 + " geopolitics articles.",
                         count(other, Topic.Status.OFF_TOPIC),
                         other.size(),
                         count(geopolitics, Topic.Status.OFF_TOPIC),
-                        geopolitics.size()));
+                        geopolitics.size());
     }
 
     private List<Result> classify(TopicData data) {
@@ -118,8 +111,8 @@ public final class TopicRun {
         List<List<Object>> rows = new ArrayList<>();
         for (TopicLabel label : List.of(TopicLabel.OTHER, TopicLabel.GEOPOLITICS, TopicLabel.BORDERLINE)) {
             List<Topic> topics = topics(results, label);
-            BiConsumer<String, Integer> add = (system, dropped) ->
-                    rows.add(List.of(label.text(), system, topics.size(), dropped, fraction(dropped, topics.size())));
+            BiConsumer<String, Integer> add = (system, dropped) -> rows.add(
+                    List.of(label.text(), system, topics.size(), dropped, Estimate.binomial(dropped, topics.size())));
             add.accept("Parasift", count(topics, Topic.Status.OFF_TOPIC));
             add.accept("one keyword", withFewerKeywords(results, label, 1));
             add.accept("two keywords", withFewerKeywords(results, label, 2));
@@ -127,7 +120,7 @@ public final class TopicRun {
         String text = "Random English articles that were used neither in training nor for any setting. They come from"
                 + " the collections of the development set, and were model-labelled from title and lead without seeing"
                 + " predictions. The baselines keep articles with at least one or two of these word stems: "
-                + String.join(", ", KEYWORDS) + ". Intervals are exact binomial 95% intervals.";
+                + KEYWORDS + ". Intervals are exact binomial 95% intervals.";
         return new Table("Test set", text, "Label | System | Articles | Dropped | Fraction dropped", rows)
                 .withChart("Fraction dropped", "Fraction dropped", "System", "Label");
     }
@@ -260,15 +253,8 @@ public final class TopicRun {
         int dropped = count(topics, Topic.Status.OFF_TOPIC);
         int review = count(topics, Topic.Status.REVIEW);
         List<Object> row = new ArrayList<>(List.of(names));
-        row.addAll(List.of(all, dropped, review, all - dropped - review, fraction(dropped, all)));
+        row.addAll(List.of(all, dropped, review, all - dropped - review, Estimate.binomial(dropped, all)));
         return row;
-    }
-
-    private static Estimate fraction(int part, int all) {
-        return new Estimate(
-                (double) part / Math.max(1, all),
-                Binomial.lowerBound(part, all, ONE_SIDED),
-                Binomial.upperBound(part, all, ONE_SIDED));
     }
 
     private static int count(List<Topic> topics, Topic.Status status) {

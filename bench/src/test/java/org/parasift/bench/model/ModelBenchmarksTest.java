@@ -53,29 +53,27 @@ class ModelBenchmarksTest {
     void labelsAndProbabilitiesAreTribuos() {
         ScoreBench bench = new ScoreBench();
         bench.compare();
-        ParagraphClassifier classifier = ParagraphClassifier.of(bench.weights().ours());
+        ParagraphClassifier classifier = ParagraphClassifier.of(bench.weights.ours());
         double sum = 0;
         int late = 0;
-        for (LabelledText text : bench.texts()) {
+        for (LabelledText text : bench.texts) {
             Prediction<Label> theirs =
-                    bench.weights().trained().predict(bench.weights().tribuo().extract(text.text()));
+                    bench.weights.trained().predict(bench.weights.tribuo().extract(text.text()));
             Verdict ours = classifier.classifyText(text.text());
             assertThat(ours.label()).isEqualTo(theirs.getOutput().getLabel());
             assertThat(ours.probability()).isCloseTo(theirs.getOutput().getScore(), within(1e-5));
             sum += theirs.getOutput().getScore();
             late += ours.label().equals("late") ? 1 : 0;
         }
-        assertThat(late)
-                .as("there is something to tell apart")
-                .isBetween(10, bench.texts().size() - 10);
+        assertThat(late).as("there is something to tell apart").isBetween(10, bench.texts.size() - 10);
 
         double all = sum;
         for (String method : List.of("parasiftSession", "parasiftClassifyText", "tribuo")) {
             Counters work = new Counters();
             assertThat(BenchmarkMethods.call(bench, method, work) / 1e6)
                     .as(method)
-                    .isCloseTo(all, within(1e-5 * bench.texts().size()));
-            assertThat(work.items).isEqualTo(bench.texts().size());
+                    .isCloseTo(all, within(1e-5 * bench.texts.size()));
+            assertThat(work.items).isEqualTo(bench.texts.size());
             assertThat(work.textBytes).isBetween((long) BYTES, BYTES + 5000L);
         }
         // Another tokenizer, so not the same; but the same model and nearly the same words.
