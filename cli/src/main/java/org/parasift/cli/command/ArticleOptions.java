@@ -33,20 +33,9 @@ public class ArticleOptions extends ReadingOptions {
         wholeRecords = model.manifest().containsKey(TrainRun.SEVERAL_LINES);
     }
 
-    /** Returns the options for reading articles. */
+    @Override
     public ReadOptions readOptions() {
-        return ReadOptions.DEFAULT
-                .withFormat(from().orElse(null))
-                .withLenient(lenient())
-                .withArticle(article())
-                .withParagraph(paragraph())
-                .withJoined(joined())
-                .withText(text)
-                .withId(id)
-                .withWhole(whole)
-                .withLargestRecord(largestRecord)
-                .withWholeRecords(wholeRecords)
-                .withEncoding(encoding().orElse(null));
+        return super.readOptions().withId(id).withWhole(whole).withWholeRecords(wholeRecords);
     }
 
     /**

@@ -63,9 +63,7 @@ public final class MarkupOptions {
         } catch (ModelFormatException e) {
             throw new ModelFormatException(file + ": " + e.getMessage(), e);
         } catch (IOException e) {
-            NoModelException failure = new NoModelException(IoMessages.of(file.toString(), e));
-            failure.initCause(e);
-            throw failure;
+            throw new NoModelException(IoMessages.of(file.toString(), e), e);
         }
     }
 

@@ -12,6 +12,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
 import org.parasift.train.adapt.Adaptation;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
@@ -111,14 +112,11 @@ public final class ModelOption {
         try {
             return OptionValues.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
         } catch (NoSuchFileException | FileNotFoundException e) {
-            NoModelException none = new NoModelException(model + ": no such model ("
-                    + Suggestion.question(Suggestion.of(model)) + "run 'parasift train', or select a model with -m)");
-            none.initCause(e);
-            throw none;
+            String likely = Suggestion.question(Suggestion.of(model));
+            throw new NoModelException(
+                    model + ": no such model (" + likely + "run 'parasift train', or select a model with -m)", e);
         } catch (IOException e) {
-            NoModelException failure = new NoModelException(IoMessages.of(model.toString(), e));
-            failure.initCause(e);
-            throw failure;
+            throw new NoModelException(IoMessages.of(model.toString(), e), e);
         }
     }
 
@@ -130,6 +128,13 @@ public final class ModelOption {
         } else {
             AtomicFile.writeToDisk(file, out -> ModelFile.write(model, out));
         }
+    }
+
+    /** Writes a model, and returns the summary line that says so. */
+    public static String writeAndDescribe(Console console, Model model, Path file) throws IOException {
+        write(console, model, file);
+        String to = OptionValues.isDash(file) ? "standard output" : file.toString();
+        return "wrote     " + to + " (" + Figures.grouped(bytes(model).length) + " bytes)\n";
     }
 
     /** Returns the bytes of a model's file. */

@@ -7,4 +7,8 @@ public final class NoModelException extends RuntimeException {
     public NoModelException(String message) {
         super(message);
     }
+
+    NoModelException(String message, Throwable cause) {
+        super(message, cause);
+    }
 }

@@ -75,6 +75,19 @@ public class ReadingOptions implements Serializable {
                     + " smaller).")
     public long largestRecord = ReadOptions.DEFAULT.largestRecord();
 
+    /** Returns the options for reading articles. */
+    public ReadOptions readOptions() {
+        return ReadOptions.DEFAULT
+                .withFormat(from)
+                .withLenient(lenient)
+                .withArticle(article())
+                .withParagraph(paragraph())
+                .withJoined(joined())
+                .withText(text)
+                .withLargestRecord(largestRecord)
+                .withEncoding(encoding().orElse(null));
+    }
+
     public Optional<Format> from() {
         return Optional.ofNullable(from);
     }

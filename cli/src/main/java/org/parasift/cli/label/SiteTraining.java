@@ -121,11 +121,10 @@ final class SiteTraining implements AutoCloseable {
         if (labelled.articles().isEmpty()) {
             return original;
         }
-        SiteAdapter site = adapter;
-        if (site == null) {
-            site = new SiteAdapter(before.model(), sample());
-            adapter = site;
+        if (adapter == null) {
+            adapter = new SiteAdapter(before.model(), sample());
         }
+        SiteAdapter site = adapter;
         ParagraphClassifier after = ParagraphClassifier.of(site.adapted(labelled, SEED));
         Optional<SiteAdapter.HeldOut> heldOut = site.heldOut(labelled, SEED);
         Set<String> done = labelled.articles().stream().map(Article::id).collect(Collectors.toSet());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
@@ -13,8 +14,9 @@ import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.command.options.OutputOptions;
 import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.command.options.SingleOutputOption.Body;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -33,7 +35,10 @@ abstract class ArticleCommand extends BaseCommand {
     final ModelOption model = new ModelOption();
 
     @Mixin
-    final OutputOptions output = new OutputOptions();
+    final SingleOutputOption output = new SingleOutputOption();
+
+    @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
+    boolean resume;
 
     @Mixin
     private final MarkupOptions markup = new MarkupOptions();
@@ -93,8 +98,18 @@ abstract class ArticleCommand extends BaseCommand {
         return !keep.isEmpty() || !drop.isEmpty();
     }
 
+    /** Writes the output and the other files so that an interrupted run can be resumed. */
+    final void write(List<Path> others, Supplier<String> command, Body<@Nullable OutputFiles> body) throws IOException {
+        output.write(others, resume, command, files -> {
+            if (files != null) {
+                console.writing(files);
+            }
+            body.write(files);
+        });
+    }
+
     final DocumentRun newRun(@Nullable OutputFiles files, boolean resultsOnStandardOutput) {
-        return new DocumentRun(console, input, files, resultsOnStandardOutput).watching(rescue);
+        return new DocumentRun(console, input, rescue, files, resultsOnStandardOutput);
     }
 
     private static void readPhrases(List<Path> files, List<String> phrases) throws IOException {

@@ -38,16 +38,15 @@ public final class ClassifyCommand extends ArticleCommand {
     private boolean csvSafe;
 
     @Override
-    protected int run() throws IOException {
-        check(!output.resume() || output.toFile(), "--resume needs -o FILE");
+    protected void run() throws IOException {
+        check(!resume || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
         load();
-        return output.run(
-                console, List.of(), () -> "classify " + to + (csvSafe ? " safe " : " ") + settings(), this::write);
+        write(List.of(), () -> "classify " + to + (csvSafe ? " safe " : " ") + settings(), this::classify);
     }
 
-    private int write(@Nullable OutputFiles files) throws IOException {
+    private void classify(@Nullable OutputFiles files) throws IOException {
         RecordOutput out = files == null ? console.out() : files.out(0);
         PredictionRecords records =
                 new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
@@ -55,16 +54,16 @@ public final class ClassifyCommand extends ArticleCommand {
             out.write(records.header());
         }
         if (to == PredictionFormat.LABELS && input.isLines() && !hasPhrases() && rescue.isEmpty()) {
-            return new LineRun(console, input, classifier).run(out, files);
+            exitCode = new LineRun(console, input, classifier).run(out, files);
+            return;
         }
         DocumentRun run = newRun(files, files == null);
         JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
-        int code = run.run(document -> record(records, document), (document, record) -> out.write(array.next(record)));
+        exitCode = run.run(document -> record(records, document), (document, record) -> out.write(array.next(record)));
         out.write(array.end());
         out.flush();
         run.sum();
         outcomes.tellLanguages(console);
-        return code;
     }
 
     private String record(PredictionRecords records, Document document) {

@@ -173,12 +173,12 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         boolean elsewhere = folder != null || output.toFile();
         check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
-        check(!output.resume() || elsewhere, "--resume requires -o FILE or --out-dir");
+        check(!resume || elsewhere, "--resume requires -o FILE or --out-dir");
         check(!OptionValues.isDash(removed) || elsewhere, "--removed - requires -o FILE or --out-dir");
-        check(!OptionValues.isDash(removed) || !output.resume(), "--resume cannot continue --removed -");
+        check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
         check(
                 !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
                 "--report - requires all other output to go to files");
@@ -197,17 +197,16 @@ public final class CleanCommand extends ArticleCommand {
         Supplier<String> how = () -> "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + (rejects == null ? "" : " rejects " + rejectsName);
-        int code = write(how);
+        write(how);
         console.out().flush();
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
             boolean piped = !elsewhere || input.names().contains("-");
             report.write(console, summary.html(read, Rerun.of(spec, replacedInput, piped)));
         }
-        return code;
     }
 
-    private int write(Supplier<String> how) throws IOException {
+    private void write(Supplier<String> how) throws IOException {
         List<Path> others = new ArrayList<>();
         if (removed != null && !OptionValues.isDash(removed)) {
             others.add(removed);
@@ -216,15 +215,18 @@ public final class CleanCommand extends ArticleCommand {
         Optional.ofNullable(rejects).flatMap(Rejects::file).ifPresent(others::add);
         try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
                 Rejects rejected = rejects) {
-            return output.run(console, others, how, files -> {
+            write(others, how, files -> {
                 if (rejected != null) {
                     rejected.open(files, rejectsIndex);
                 }
-                int code = into == null ? toOne(files) : toFolder(files, into);
+                if (into == null) {
+                    toOne(files);
+                } else {
+                    toFolder(files, into);
+                }
                 if (rejected != null) {
                     rejected.end();
                 }
-                return code;
             });
         }
     }
@@ -241,7 +243,7 @@ public final class CleanCommand extends ArticleCommand {
         return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
     }
 
-    private int toOne(@Nullable OutputFiles files) throws IOException {
+    private void toOne(@Nullable OutputFiles files) throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         RecordOutput out = own == null ? console.out() : own.out(0);
         RecordOutput spans = spans(files);
@@ -251,7 +253,7 @@ public final class CleanCommand extends ArticleCommand {
         CleanedRecords records = newRecords();
         scanColumns(records);
         DocumentRun run = newRun(files, own == null);
-        int code = run.run(document -> clean(records, document, ""), new DocumentRun.Sink<Cleaned>() {
+        exitCode = run.run(document -> clean(records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
                 Entry entry = cleaned.entry().get();
@@ -280,7 +282,6 @@ public final class CleanCommand extends ArticleCommand {
         });
         out.flush();
         run.sum();
-        return code;
     }
 
     /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
@@ -311,13 +312,13 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    private int toFolder(@Nullable OutputFiles files, OutputFolder into) throws IOException {
+    private void toFolder(@Nullable OutputFiles files, OutputFolder into) throws IOException {
         RecordOutput spans = spans(files);
-        boolean leave = output.resume() && spans == null && rejects == null;
+        boolean leave = resume && spans == null && rejects == null;
         scanColumns(new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
         long[] stale = new long[1];
         DocumentRun run = newRun(files, OptionValues.isDash(removed));
-        int code = run.run(
+        exitCode = run.run(
                 document -> leave && into.has(into.name(document))
                         ? Cleaned.SKIPPED
                         : clean(newRecords(), document, into.name(document)),
@@ -358,7 +359,6 @@ public final class CleanCommand extends ArticleCommand {
                     + " of skipped articles; none was deleted");
         }
         run.sum();
-        return code;
     }
 
     /** Runs on a worker thread and does everything that does not depend on the order of records. */

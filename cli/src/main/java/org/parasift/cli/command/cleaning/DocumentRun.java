@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
@@ -42,27 +43,32 @@ final class DocumentRun {
 
     private final Console console;
     private final InputOptions input;
+    private final Rescue rescue;
     private final @Nullable OutputFiles files;
     private final ProgressBar progress;
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
     private final Set<String> rescued = new HashSet<>();
-    private Rescue rescue = Rescue.NONE;
     private long before;
     private long records;
     private long failed;
 
-    /** Counts records in {@code files} so that the run can be resumed; it is null if the output is not a file. */
-    DocumentRun(Console console, InputOptions input, @Nullable OutputFiles files, boolean resultsOnStandardOutput) {
+    /**
+     * Prepares a run.
+     *
+     * @param rescue the ids to warn about if no record has them
+     * @param files counts the records so that the run can be resumed; null if the output is not a file
+     */
+    DocumentRun(
+            Console console,
+            InputOptions input,
+            Rescue rescue,
+            @Nullable OutputFiles files,
+            boolean resultsOnStandardOutput) {
         this.console = console;
         this.input = input;
+        this.rescue = rescue;
         this.files = files;
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
-    }
-
-    /** Makes the run warn about listed ids that no record has. */
-    DocumentRun watching(Rescue listed) {
-        rescue = listed;
-        return this;
     }
 
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
@@ -109,17 +115,12 @@ final class DocumentRun {
         if (records < 2 && !console.isTalkOnTerminal()) {
             return;
         }
-        StringBuilder text = new StringBuilder();
-        String between = "; plain text with ";
-        for (Map.Entry<Layout, Long> layout : layouts.entrySet()) {
-            text.append(between).append(layout.getKey().words());
-            text.append(layouts.size() > 1 ? " " + Figures.grouped(layout.getValue()) : "");
-            between = ", ";
-        }
+        StringJoiner found = new StringJoiner(", ", "; plain text with ", "").setEmptyValue("");
+        layouts.forEach((layout, count) ->
+                found.add(layout.words() + (layouts.size() > 1 ? " " + Figures.grouped(count) : "")));
         double seconds = progress.seconds();
-        text.append(
-                seconds < 2 ? "" : "; " + progress.rate(records - before) + " for " + ProgressBar.clockTime(seconds));
-        console.counts().tell(text.toString());
+        String speed = "; " + progress.rate(records - before) + " for " + ProgressBar.clockTime(seconds);
+        console.counts().tell(found + (seconds < 2 ? "" : speed));
     }
 
     private <R> void skip(Documents documents, Sink<R> sink) throws IOException {

@@ -31,6 +31,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.report.Context;
@@ -89,21 +90,18 @@ public final class ExplainCommand extends BaseCommand {
     private final Context context = new Context();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         Model read = model.read(console);
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
-        int[] code = {ExitCode.DONE};
         output.write(
-                console,
-                out -> code[0] = ids.isEmpty() ? explainAll(classifier, out) : explainSelected(classifier, out));
-        return code[0];
+                console, ids.isEmpty() ? out -> explainAll(classifier, out) : out -> explainSelected(classifier, out));
     }
 
-    private int explainAll(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+    private void explainAll(ParagraphClassifier classifier, RecordOutput out) throws IOException {
         long[] count = {0};
-        int code = new DocumentRun(console, input, null, !output.toFile())
+        exitCode = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile())
                 .run(
                         document -> document instanceof Document.Text text
                                 ? explained(text, classifier)
@@ -115,15 +113,13 @@ public final class ExplainCommand extends BaseCommand {
         if (count[0] > MANY_RECORDS) {
             console.complain("the input has " + Figures.grouped(count[0]) + " records; use --id to select one");
         }
-        return code;
     }
 
     /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
-    private int explainSelected(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+    private void explainSelected(ParagraphClassifier classifier, RecordOutput out) throws IOException {
         Set<String> wanted = ids.stream().map(ExplainCommand::normalize).collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(wanted);
         String example = "";
-        int code = ExitCode.DONE;
         try (Documents documents = input.open(console)) {
             while (documents.hasNext()) {
                 Document document = documents.next();
@@ -137,15 +133,15 @@ public final class ExplainCommand extends BaseCommand {
                     out.write(explained(text, classifier));
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());
-                    code = ExitCode.BAD_INPUT;
+                    exitCode = ExitCode.BAD_INPUT;
                 }
             }
         }
         for (String id : missing) {
             console.complain(String.join(", ", input.names()) + ": no article has the id " + InputException.quote(id)
                     + (example.isEmpty() ? "" : " (the first id is " + InputException.quote(example) + ")"));
+            exitCode = ExitCode.BAD_INPUT;
         }
-        return missing.isEmpty() ? code : ExitCode.BAD_INPUT;
     }
 
     private static String normalize(String id) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.parasift.io.ArticleIO;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
@@ -48,18 +49,15 @@ final class InPlaceCleaning {
             case TSV -> origin.format() == Format.TSV;
             case TEXT -> origin.format() == Format.TEXT || origin.format() == Format.LINES;
             // Objects inside a wrapper are preceded by its other members.
-            case JSON ->
-                origin.format() == Format.JSONL
-                        && origin.json()
-                                .filter(json -> json.before().matches("[\\s\uFEFF\\[,]*"))
-                                .isPresent();
+            case JSON -> isJsonAfter(origin, text -> text.matches("[\\s\uFEFF\\[,]*"));
             // Objects inside an array or a wrapper are preceded by more than whitespace.
             case JSONL ->
-                origin.format() == Format.JSONL
-                        && origin.json()
-                                .filter(json ->
-                                        json.before().replace('\uFEFF', ' ').isBlank())
-                                .isPresent();
+                isJsonAfter(origin, text -> text.replace('\uFEFF', ' ').isBlank());
         };
+    }
+
+    private static boolean isJsonAfter(Document.Origin origin, Predicate<String> before) {
+        return origin.format() == Format.JSONL
+                && origin.json().filter(json -> before.test(json.before())).isPresent();
     }
 }

@@ -64,10 +64,8 @@ public final class RestoreCommand extends BaseCommand {
             description = "Restore the files of a cleaned folder into FOLDER (default: concatenate them).")
     private @Nullable Path folder;
 
-    private int code = ExitCode.DONE;
-
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         boolean fromFolder = !cleaned.equals("-") && Files.isDirectory(Path.of(cleaned));
         check(folder == null || fromFolder, "--out-dir requires the folder that clean --out-dir wrote");
         check(folder == null || !output.toFile(), "--out-dir and -o cannot be combined");
@@ -89,13 +87,12 @@ public final class RestoreCommand extends BaseCommand {
             }
             console.counts().add(restorer.records());
         }
-        return code;
     }
 
     private void lost(String reason) {
         console.counts().fail(reason);
         console.complain("not restored, because clean could not read it: " + reason);
-        code = ExitCode.BAD_INPUT;
+        exitCode = ExitCode.BAD_INPUT;
     }
 
     /** Restoring in place is allowed, since the result contains everything that the cleaned input did. */

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -63,7 +62,7 @@ public final class CompareCommand extends BaseCommand {
     private final DataOptions columns = new DataOptions();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         ModelOption nameA = new ModelOption(Objects.requireNonNull(a));
         ModelOption nameB = new ModelOption(Objects.requireNonNull(b));
         Model first = nameA.read(console);
@@ -105,7 +104,6 @@ public final class CompareCommand extends BaseCommand {
         }
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, text(corpus, comparison, leftOut) + sentence + "\n", () -> figures);
-        return ExitCode.DONE;
     }
 
     private String text(Corpus corpus, PairedComparison comparison, List<String> leftOut) {

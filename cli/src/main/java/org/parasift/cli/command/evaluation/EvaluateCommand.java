@@ -7,7 +7,6 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -51,7 +50,7 @@ public final class EvaluateCommand extends BaseCommand {
     private final DataOptions columns = new DataOptions();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         check(!(json.instead() && report.instead()), "--json - and --report - cannot both write to standard output");
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         Corpus corpus =
@@ -65,9 +64,8 @@ public final class EvaluateCommand extends BaseCommand {
             json.write(console, text(corpus, evaluation), evaluation::toJson);
         }
         if (report.isWanted()) {
-            report.write(console, page(classifier.model(), corpus, result));
+            report.write(console, page(classifier.model(), corpus, result).html());
         }
-        return ExitCode.DONE;
     }
 
     private Report page(Model scored, Corpus corpus, Evaluation.Judged result) {

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -45,7 +44,7 @@ public final class InspectCommand extends BaseCommand {
     private int features = 10;
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         ModelOption option = new ModelOption(file);
         Model model = option.read(console);
         String size = model.trees()
@@ -83,7 +82,6 @@ public final class InspectCommand extends BaseCommand {
         });
         strongest(text, model);
         console.out().write(text);
-        return ExitCode.DONE;
     }
 
     private static String calibration(Calibration calibration) {

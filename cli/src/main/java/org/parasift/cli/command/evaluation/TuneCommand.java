@@ -128,7 +128,7 @@ public final class TuneCommand extends BaseCommand {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         boolean modelOut = OptionValues.isDash(output);
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
         Model old = model.read(console);
@@ -201,11 +201,10 @@ public final class TuneCommand extends BaseCommand {
         } else {
             json.write(console, text, () -> figures(corpus, old, tuning, evaluation, best));
         }
-        if (writable || output == null) {
-            return ExitCode.DONE;
+        if (!writable && output != null) {
+            console.complain(corpus.file() + ": the data does not support " + TuningText.option(tuning.goal()));
+            exitCode = ExitCode.BAD_INPUT;
         }
-        console.complain(corpus.file() + ": the data does not support " + TuningText.option(tuning.goal()));
-        return ExitCode.BAD_INPUT;
     }
 
     /** Classifies the rows again, because a decision rule can depend on the threshold. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.BaseCommand;
 import picocli.AutoComplete;
 import picocli.CommandLine.Command;
@@ -33,7 +32,7 @@ public final class CompletionCommand extends BaseCommand {
     private Shell shell = Shell.BASH;
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         CommandSpec program = spec.root();
         if (shell == Shell.FISH) {
             console.out().write(FishCompletion.of(program));
@@ -42,7 +41,6 @@ public final class CompletionCommand extends BaseCommand {
             String asBash = "autoload -U +X compinit && compinit\nautoload -U +X bashcompinit && bashcompinit\n";
             console.out().write((shell == Shell.ZSH ? asBash : "") + lowerCaseValues(bash));
         }
-        return ExitCode.DONE;
     }
 
     /** Spells option values as the help does; picocli would offer the names of the Java constants. */

@@ -18,7 +18,7 @@ final class FishCompletion {
         completion.options(program, NO_VERB);
         for (CommandLine verb : program.subcommands().values()) {
             CommandSpec spec = verb.getCommandSpec();
-            completion.complete(NO_VERB, "-f -a " + spec.name(), ManPage.summary(spec));
+            completion.complete(NO_VERB, "-f -a " + spec.name(), ManCommand.summary(spec));
             completion.options(spec, "__fish_seen_subcommand_from " + spec.name());
         }
         return completion.script.toString();
@@ -47,7 +47,7 @@ final class FishCompletion {
 
     /** Only the first sentence of a description fits next to a name. */
     private void complete(String where, String words, String... description) {
-        String first = quoted(ManPage.firstSentence(description));
+        String first = quoted(ManCommand.firstSentence(description));
         script.append("complete -c parasift -n " + quoted(where) + " " + words + " -d " + first + "\n");
     }
 

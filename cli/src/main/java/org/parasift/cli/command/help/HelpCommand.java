@@ -1,7 +1,6 @@
 package org.parasift.cli.command.help;
 
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.BaseCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -18,9 +17,8 @@ public final class HelpCommand extends BaseCommand {
     private @Nullable String verb;
 
     @Override
-    protected int run() {
+    protected void run() {
         CommandLine shown = verb(verb).commandLine();
         shown.usage(shown.getOut(), shown.getColorScheme());
-        return ExitCode.DONE;
     }
 }

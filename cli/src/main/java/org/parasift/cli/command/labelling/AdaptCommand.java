@@ -82,7 +82,7 @@ public final class AdaptCommand extends BaseCommand {
     private final DataOptions columns = new DataOptions();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
         Model old = model.readNews(console);
         List<Article> articles = UnlabelledArticles.read(console, unlabelled).stream()
@@ -116,12 +116,12 @@ public final class AdaptCommand extends BaseCommand {
         boolean toOut = OptionValues.isDash(to);
         if (worse && !anyway) {
             text.append("wrote     nothing: F1 is lower on these articles (--anyway writes it)\n");
+            exitCode = ExitCode.BAD_INPUT;
         } else {
             ModelOption.write(console, adapted.model(), to);
             text.append("wrote     ").append(toOut ? "standard output" : to).append('\n');
         }
         console.describe(text, toOut);
-        return worse && !anyway ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }
 
     private String text(List<Article> articles, Corpus labelled, Adaptation adapted) {

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
@@ -60,7 +59,7 @@ public final class AgreeCommand extends BaseCommand {
     private final DataOptions columns = new DataOptions();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         Corpus first = columns.read(console, a);
         Corpus second = columns.read(console, b);
         boolean apart = Collections.disjoint(
@@ -73,7 +72,6 @@ public final class AgreeCommand extends BaseCommand {
         if (output != null) {
             merge(first, second.spelledLike(first.labels()), output);
         }
-        return ExitCode.DONE;
     }
 
     private String text(Agreement agreement) {

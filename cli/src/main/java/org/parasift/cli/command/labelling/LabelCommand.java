@@ -10,7 +10,6 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -80,7 +79,7 @@ public final class LabelCommand extends BaseCommand {
     private boolean noBrowser;
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         if (ModuleLayer.boot().findModule("jdk.httpserver").isEmpty()) {
             throw new IOException(
                     "this Java runtime lacks the jdk.httpserver module (use a JDK, or a runtime image that includes it)");
@@ -116,7 +115,6 @@ public final class LabelCommand extends BaseCommand {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         }
-        return ExitCode.DONE;
     }
 
     private Collection<Labelling.Source> articles() throws IOException {

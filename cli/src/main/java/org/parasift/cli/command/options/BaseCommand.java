@@ -25,21 +25,23 @@ public abstract class BaseCommand implements Callable<Integer> {
     @Spec
     public CommandSpec spec;
 
+    /** The {@link ExitCode}, for a command that reports an error without throwing it. */
+    protected int exitCode = ExitCode.DONE;
+
     /** Sets the command's streams. */
     public final BaseCommand on(Console streams) {
         console = streams;
         return this;
     }
 
-    /** Runs the command and returns its {@link ExitCode}. */
-    protected abstract int run() throws IOException;
+    protected abstract void run() throws IOException;
 
     @Override
     public final Integer call() throws IOException {
         guard = checkFiles();
-        int code = run();
+        run();
         console.out().flush();
-        return code;
+        return exitCode;
     }
 
     /** Checks that no output replaces an input. Commands with other output options override this. */

@@ -9,7 +9,6 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.train.io.AtomicFile;
-import org.parasift.train.report.Report;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
@@ -33,10 +32,6 @@ public final class ReportOption {
     }
 
     /** Writes the report and prints its name. */
-    public void write(Console console, Report report) throws IOException {
-        write(console, report.html());
-    }
-
     public void write(Console console, String html) throws IOException {
         if (instead()) {
             console.out().write(html);

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
@@ -19,7 +21,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The option that names the output file. */
-public class SingleOutputOption {
+public final class SingleOutputOption {
     @Option(
             names = {"-o", "--output"},
             paramLabel = "FILE",
@@ -31,8 +33,9 @@ public class SingleOutputOption {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec verb;
 
-    public interface Body {
-        void write(RecordOutput out) throws IOException;
+    /** Writes to an output. */
+    public interface Body<T extends @Nullable Object> {
+        void write(T output) throws IOException;
     }
 
     public boolean toFile() {
@@ -103,25 +106,30 @@ public class SingleOutputOption {
         return verb.name() + "." + (List.of("csv", "tsv", "jsonl", "json").contains(to) ? to : "txt");
     }
 
-    /** Creates the output folder if one was named. */
-    void makeFolder() throws IOException {
+    /** Runs, and completes the file if there is one. */
+    public void write(Console console, Body<RecordOutput> body) throws IOException {
+        write(List.of(), false, () -> "", files -> body.write(files == null ? console.out() : files.out(0)));
+    }
+
+    /**
+     * Opens this file and the others, runs, and completes them. The body gets null if there is no file.
+     *
+     * @param command describes the run, which must be the same to resume it
+     */
+    public void write(List<Path> others, boolean resume, Supplier<String> command, Body<@Nullable OutputFiles> body)
+            throws IOException {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
             Files.createDirectories(folder.get());
         }
-    }
-
-    /** Runs, and completes the file if there is one. */
-    public void write(Console console, Body body) throws IOException {
-        makeFolder();
-        Optional<Path> named = file();
-        if (named.isEmpty()) {
-            body.write(console.out());
+        List<Path> paths = Stream.concat(file().stream(), others.stream()).toList();
+        if (paths.isEmpty()) {
+            body.write(null);
             return;
         }
-        try (OutputFiles file = OutputFiles.open(List.of(named.get()), false, "")) {
-            body.write(file.out(0));
-            file.complete();
+        try (OutputFiles files = OutputFiles.open(paths, resume, command.get())) {
+            body.write(files);
+            files.complete();
         }
     }
 }

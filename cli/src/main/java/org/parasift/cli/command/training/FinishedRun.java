@@ -34,19 +34,21 @@ record FinishedRun(
         return Optional.of(LearningCurve.of(unseen, split, learner, seed));
     }
 
-    Report report(Findings findings, Optional<LearningCurve> curve, String command) {
+    /** Renders the HTML report. */
+    String report(Findings findings, Optional<LearningCurve> curve, String command) {
         findings.add(Optional.empty(), result.predictions()); // calibrated, replacing those of the folds
         Optional<Split> split = result.evaluation().onTrainingData() ? Optional.empty() : Optional.of(result.split());
         return new Report(
-                result.corpus(),
-                split,
-                result.evaluation(),
-                result.predictions(),
-                result.model(),
-                findings,
-                curve,
-                result.warnings(),
-                command,
-                selection);
+                        result.corpus(),
+                        split,
+                        result.evaluation(),
+                        result.predictions(),
+                        result.model(),
+                        findings,
+                        curve,
+                        result.warnings(),
+                        command,
+                        selection)
+                .html();
     }
 }

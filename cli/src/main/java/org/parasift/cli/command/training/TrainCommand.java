@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -150,7 +149,7 @@ public final class TrainCommand extends BaseCommand {
     }
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         Path from = data == null ? Seeds.folder(console) : data;
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
@@ -161,29 +160,53 @@ public final class TrainCommand extends BaseCommand {
                 tuning.orElse("") + " applies to fine-tuning and cannot be combined with "
                         + scratchOption().orElse(""));
         if (shipped != null || preset != null) {
-            check(
-                    shipped == null || (preset == null && data == null),
-                    "--shipped cannot be combined with --preset or DATA");
-            Optional<String> unused = given(List.of("--report", "--vectors"));
-            check(unused.isEmpty(), unused.orElse("") + " cannot be combined with --preset or --shipped");
-            if (shipped != null) {
-                new ShippedTraining(console, seed).run(shipped, output("news.psm"));
-            } else {
-                check(data != null && !unlabelled.isEmpty(), "--preset news requires DATA and --unlabelled DIR");
-                XGBoostLibrary.require();
-                new PresetTraining(console, seed).run(columns.read(console, data), unlabelled, output("news.psm"));
-            }
-            return ExitCode.DONE;
+            trainNews(new NewsTraining(console, seed, output("news.psm")));
+            return;
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
         Path to = output("parasift.psm");
         if (TribuoTraining.applies(candidates.all(), to)) {
-            return TribuoTraining.run(this, columns, vectors, candidates.all(), settings(from, to));
-        }
-        if (!modelOut) {
+            trainTribuo(from, to);
+        } else if (modelOut) {
+            trainToStandardOutput(from);
+        } else {
             train(settings(from, to));
-            return ExitCode.DONE;
         }
+    }
+
+    private void trainNews(NewsTraining training) throws IOException {
+        check(
+                shipped == null || (preset == null && data == null),
+                "--shipped cannot be combined with --preset or DATA");
+        Optional<String> unused = given(List.of("--report", "--vectors"));
+        check(unused.isEmpty(), unused.orElse("") + " cannot be combined with --preset or --shipped");
+        check(
+                shipped != null || (data != null && !unlabelled.isEmpty()),
+                "--preset news requires DATA and --unlabelled DIR");
+        XGBoostLibrary.require();
+        if (shipped != null) {
+            training.shipped(shipped);
+        } else {
+            training.preset(columns.read(console, data), unlabelled);
+        }
+    }
+
+    private void trainTribuo(Path from, Path to) throws IOException {
+        String conflict = "a model saved in Tribuo's format does not support ";
+        check(candidates.all().size() == 1, conflict + "comparing several trainers or recipes in one run");
+        check(compact == 0, conflict + "--compact");
+        check(!report.isWanted(), conflict + "--report");
+        check(!OptionValues.isDash(output), conflict + "-o -");
+        check(
+                calibration == CalibrationMethod.AUTO || calibration == CalibrationMethod.NONE,
+                conflict + "--calibration");
+        Path file = TribuoTraining.file(to);
+        String replaced = file.equals(to) ? "" : guard.conflict(file).orElse("");
+        check(replaced.isEmpty(), file + " would overwrite " + replaced + " (choose another name)");
+        TribuoTraining.run(console, columns.read(console, from), vectors.read(console), settings(from, file));
+    }
+
+    private void trainToStandardOutput(Path from) throws IOException {
         Path folder = Files.createTempDirectory("parasift");
         try {
             Model model = train(settings(from, folder.resolve("parasift.psm")));
@@ -193,7 +216,6 @@ public final class TrainCommand extends BaseCommand {
                 Files.deleteIfExists(folder.resolve(name));
             }
         }
-        return ExitCode.DONE;
     }
 
     private TrainRun.Settings settings(Path from, Path to) {
@@ -225,9 +247,10 @@ public final class TrainCommand extends BaseCommand {
             TrainRun.Progress progress = new Watch(bar, report.isWanted() ? findings : null);
             progress.step("reading", 0, 1);
             Corpus corpus = columns.read(console, settings.data()).trainable();
+            CrossValidatedTraining training = new CrossValidatedTraining(corpus, settings, progress, toFile);
             run = fineTunes(corpus)
-                    ? new FineTuneTraining(console, base, progress, toFile).run(corpus, settings)
-                    : new ScratchTraining(candidates, vectors.read(console), progress, toFile).run(corpus, settings);
+                    ? training.fineTune(console, base)
+                    : training.fromScratch(candidates, vectors.read(console));
         }
         console.describe(run.summary(), !toFile || report.instead());
         if (report.isWanted()) {

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.parasift.classify.MarkupModel;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.train.corpus.Hashes;
@@ -44,7 +43,7 @@ public final class TrainMarkupCommand extends BaseCommand {
     private long seed = 1;
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         List<LabelledPage> pages = new ArrayList<>();
         Map<String, String> manifest = new TreeMap<>();
         for (Path file : files) {
@@ -65,6 +64,5 @@ public final class TrainMarkupCommand extends BaseCommand {
             AtomicFile.writeToDisk(output, model::write);
             console.say("wrote     " + output);
         }
-        return ExitCode.DONE;
     }
 }

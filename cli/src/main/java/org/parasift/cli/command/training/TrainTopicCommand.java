@@ -8,7 +8,6 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.TopicModel;
-import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
@@ -97,7 +96,7 @@ public final class TrainTopicCommand extends BaseCommand {
     private final DataOptions columns = new DataOptions();
 
     @Override
-    protected int run() throws IOException {
+    protected void run() throws IOException {
         check(recall > 0 && recall < 1, "--recall " + recall + " (expected above 0 and below 1)");
         check(topic == null || !topic.isBlank(), "--topic requires a name");
         ModelOption base = new ModelOption(model);
@@ -119,9 +118,8 @@ public final class TrainTopicCommand extends BaseCommand {
         VectorTable table = vectors.read(console).orElseGet(VectorTable::builtIn);
         OwnTopicTraining.Result result = new OwnTopicTraining(news, name, table, recall, seed).run(examples);
         console.describe(
-                summary(source, result) + ModelOutput.write(console, result.model(), output),
+                summary(source, result) + ModelOption.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
-        return ExitCode.DONE;
     }
 
     private String onTopicLabel(Corpus corpus, String name) {
@@ -140,15 +138,7 @@ public final class TrainTopicCommand extends BaseCommand {
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
-        ReadOptions options = ReadOptions.DEFAULT
-                .withFormat(columns.from().orElse(null))
-                .withEncoding(columns.encoding().orElse(null))
-                .withLenient(columns.lenient())
-                .withLargestRecord(columns.largestRecord)
-                .withText(columns.text)
-                .withArticle(columns.article())
-                .withParagraph(columns.paragraph())
-                .withJoined(true);
+        ReadOptions options = columns.readOptions().withJoined(true);
         try (Documents documents = Documents.open(List.of(source), options, console.in())) {
             UnlabelledArticles.read(
                     console, documents, columns.strict(), text -> into.add(TopicExample.of(text, onTopic)));

@@ -4,14 +4,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.parasift.cli.command.ExitCode;
-import org.parasift.cli.command.options.BaseCommand;
-import org.parasift.cli.command.options.DataOptions;
+import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.FeatureRecipe;
-import org.parasift.train.CalibrationMethod;
+import org.parasift.features.VectorTable;
 import org.parasift.train.Choice;
 import org.parasift.train.Recipes;
 import org.parasift.train.TrainRun;
@@ -35,51 +33,23 @@ final class TribuoTraining {
                         && (output.toString().endsWith(SUFFIX) || !ExtractedRows.canExport(trainer)));
     }
 
-    /** Trains and saves the model, and returns the exit code. */
-    static int run(
-            BaseCommand command,
-            DataOptions data,
-            VectorsOption vectors,
-            List<Choice.Candidate> candidates,
-            TrainRun.Settings given)
+    /** Replaces the suffix {@code .psm} with that of Tribuo's format. */
+    static Path file(Path output) {
+        return output.resolveSibling(String.valueOf(output.getFileName()).replaceFirst("\\.psm$", SUFFIX));
+    }
+
+    /** Trains and saves the model. */
+    static void run(Console console, Corpus corpus, Optional<VectorTable> vectors, TrainRun.Settings given)
             throws IOException {
-        String conflict = "a model saved in Tribuo's format does not support ";
-        command.check(candidates.size() == 1, conflict + "comparing several trainers or recipes in one run");
-        command.check(given.mostFeatures() == 0, conflict + "--compact");
-        command.check(command.spec.findOption("--report").getValue() == null, conflict + "--report");
-        command.check(!command.spec.findOption("--output").stringValues().contains("-"), conflict + "-o -");
-        command.check(
-                given.calibration() == CalibrationMethod.AUTO || given.calibration() == CalibrationMethod.NONE,
-                conflict + "--calibration");
-        Path output = given.output();
-        String name = String.valueOf(output.getFileName());
-        if (name.endsWith(".psm")) {
-            output = output.resolveSibling(name.substring(0, name.length() - ".psm".length()) + SUFFIX);
-            String replaced = command.guard.conflict(output).orElse("");
-            command.check(replaced.isEmpty(), output + " would overwrite " + replaced + " (choose another name)");
-        }
-        Corpus corpus = data.read(command.console, given.data());
-        Optional<FeatureRecipe> recipe = vectors.read(command.console)
-                .map(table -> Recipes.withVectors(
+        Optional<FeatureRecipe> recipe = vectors.map(table -> Recipes.withVectors(
                         given.recipe().orElseGet(() -> CorpusDataSource.defaultRecipe(corpus)), table, true))
                 .or(given::recipe);
-        TrainRun.Settings settings = new TrainRun.Settings(
-                given.data(),
-                given.columns(),
-                given.lenient(),
-                recipe,
-                given.trainer(),
-                given.seed(),
-                given.bySite(),
-                0,
-                CalibrationMethod.NONE,
-                output);
+        TrainRun.Settings settings = given.with(new Choice.Candidate(given.trainer(), recipe, ""));
         TribuoRun.Result result;
-        try (ProgressBar progress = new ProgressBar(command.console, false)) {
+        try (ProgressBar progress = new ProgressBar(console, false)) {
             result = TribuoRun.run(corpus, settings, (what, done, of) -> progress.step((double) done / of, what));
         }
-        command.console.describe(summary(corpus, settings, result), false);
-        return ExitCode.DONE;
+        console.describe(summary(corpus, settings, result), false);
     }
 
     private static String summary(Corpus corpus, TrainRun.Settings settings, TribuoRun.Result result) {

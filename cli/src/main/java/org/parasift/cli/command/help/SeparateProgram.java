@@ -1,4 +1,4 @@
-package org.parasift.cli.command.external;
+package org.parasift.cli.command.help;
 
 import java.util.ArrayList;
 import java.util.List;

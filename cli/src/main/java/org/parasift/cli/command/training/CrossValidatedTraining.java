@@ -1,0 +1,60 @@
+package org.parasift.cli.command.training;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.Model;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.TrainingText;
+import org.parasift.features.VectorTable;
+import org.parasift.train.Choice;
+import org.parasift.train.FineTuneRun;
+import org.parasift.train.TrainRun;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.finetune.FineTuner;
+import org.parasift.train.fit.Fitter;
+import org.parasift.train.report.LearningCurve;
+
+/** Implements the modes of {@code train} that select among several candidates by cross-validation. */
+record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRun.Progress progress, boolean toFile) {
+    /** Fine-tunes the {@code -m} model, which is the default for labelled articles. */
+    FinishedRun fineTune(Console console, ModelOption base) throws IOException {
+        Model model = base.readNews(console);
+        String name = base.isBuiltIn()
+                ? base.shown()
+                : String.valueOf(Path.of(base.shown()).getFileName());
+        FineTuneRun.Result run =
+                FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, Seeds.articles(console)), progress);
+        return new FinishedRun(
+                run.training(),
+                TrainingText.of(run, settings.data(), toFile),
+                run.selection().fineTuned()
+                        ? new FineTuner(model, settings.seed())::fit
+                        : learner(run.training(), settings),
+                Optional.of(run.selection()));
+    }
+
+    /** Trains a linear model from scratch. */
+    FinishedRun fromScratch(CandidateOptions options, Optional<VectorTable> vectors) throws IOException {
+        List<Choice.Candidate> candidates = options.all(corpus, vectors);
+        Optional<Choice> choice = candidates.size() > 1 ? Optional.of(choose(options, candidates)) : Optional.empty();
+        TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
+        TrainRun.Result result = TrainRun.run(corpus, best, choice, progress);
+        String summary = TrainingText.of(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
+        return new FinishedRun(result, summary, learner(result, best), Optional.empty());
+    }
+
+    private Choice choose(CandidateOptions options, List<Choice.Candidate> candidates) {
+        // Only the steps are passed on: the folds of rejected candidates must not reach the report.
+        TrainRun.Progress steps = (what, done, of) -> progress.step(what, done, of);
+        return options.isDefault()
+                ? Choice.preferringFirst(corpus, settings, candidates, steps)
+                : Choice.of(corpus, settings, candidates, steps);
+    }
+
+    private static LearningCurve.Learner learner(TrainRun.Result result, TrainRun.Settings settings) {
+        return rows -> Fitter.fit(rows, result.model().recipe(), settings.trainer(), settings.seed());
+    }
+}

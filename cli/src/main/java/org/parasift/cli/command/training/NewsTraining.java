@@ -1,0 +1,71 @@
+package org.parasift.cli.command.training;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.ScoreTable;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.news.BuiltInTraining;
+import org.parasift.train.news.LabelFiles;
+import org.parasift.train.news.NewsPreset;
+import org.parasift.train.news.RawArticle;
+
+/** Implements the modes of {@code train} that follow the recipe of the built-in model. */
+record NewsTraining(Console console, long seed, Path output) {
+    /** Implements {@code --preset news}: trains the first stage of the built-in model on a user's articles. */
+    void preset(Corpus corpus, List<String> unlabelled) throws IOException {
+        List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled);
+        NewsPreset.Result result = NewsPreset.run(corpus, raw, seed, console::say);
+        StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
+                + Figures.count(corpus.articles().size(), "article") + ", "
+                + Figures.count(corpus.counted().size(), "paragraph")
+                + "; " + Figures.count(raw.size(), "unlabelled article") + "\n");
+        for (NewsPreset.Part part : result.parts()) {
+            text.append("held out  by " + part.name() + ", including labelled and unlabelled near-duplicates\n\n"
+                    + ScoreTable.of(part.evaluation()) + "\n");
+        }
+        if (result.parts().size() == 1) {
+            text.append("warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
+        }
+        console.describe(
+                text.append(ModelOption.writeAndDescribe(console, result.model(), output)),
+                OptionValues.isDash(output));
+    }
+
+    /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */
+    void shipped(Path folder) throws IOException {
+        console.say("reading " + folder);
+        Model model = BuiltInTraining.run(folder, labelFiles(), seed, console::say);
+        String wrote = ModelOption.writeAndDescribe(console, model, output);
+        console.describe(wrote + "built in  " + comparison(model) + "\n", OptionValues.isDash(output));
+    }
+
+    private LabelFiles labelFiles() throws IOException {
+        Path legacy = console.root().resolve("labels");
+        Path folder = Files.isDirectory(legacy) ? legacy : console.root().resolve("train/labels");
+        if (!Files.isDirectory(folder)) {
+            throw new IOException("no folder " + folder + " (expected the project's label files)");
+        }
+        return LabelFiles.in(folder);
+    }
+
+    private static String comparison(Model model) throws IOException {
+        try {
+            boolean same = Arrays.equals(
+                    ModelOption.bytes(ParagraphClassifier.builtIn().model()), ModelOption.bytes(model));
+            return same ? "identical to the new model" : "differs from the new model";
+        } catch (ModelFormatException e) {
+            return "not available for comparison";
+        }
+    }
+}
