@@ -132,9 +132,13 @@ public final class Parasift {
     /** Picocli calls an option by its longest name, which may be an older alias of the first one. */
     private static String asDocumented(ParameterException e) {
         String message = String.valueOf(e.getMessage());
-        return (e.getArgSpec() instanceof OptionSpec option && option.names()[0].startsWith("--"))
-                ? message.replace("'" + option.longestName() + "'", "'" + option.names()[0] + "'")
-                : message;
+        for (OptionSpec option : e.getCommandLine().getCommandSpec().options()) {
+            if (option.names()[0].startsWith("--")) {
+                message =
+                        message.replace("option '" + option.longestName() + "'", "option '" + option.names()[0] + "'");
+            }
+        }
+        return message;
     }
 
     /** Prints a one-line error and returns its exit code. */

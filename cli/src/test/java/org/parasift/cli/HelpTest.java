@@ -56,6 +56,22 @@ class HelpTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("verbs")
+    void subjectAppearsOnlyInTheOlderNamesOfOptions(String verb) {
+        assertThat(Run.in(root, "", "help", verb)
+                        .out()
+                        .replace("--any-topic, --any-subject", "")
+                        .replace("--topic-threshold, --subject-threshold", ""))
+                .doesNotContainIgnoringCase("subject");
+    }
+
+    @Test
+    void trainSaysWhereItWritesByDefault() {
+        assertThat(Run.in(root, "", "train", "--help").out().replaceAll("\\s+", " "))
+                .contains("in the checkout, from any working directory");
+    }
+
     @Test
     void commonOptionsComeBeforeTheGroups() {
         assertThat(Run.in(root, "", "clean", "--help").out())

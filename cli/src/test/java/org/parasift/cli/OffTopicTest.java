@@ -13,6 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.command.ExitCode;
 
@@ -177,9 +178,37 @@ class OffTopicTest {
                 .isEqualTo("on-topic\non-topic\non-topic\nspam\n");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "clean - --topic-threshold 7, option '--topic-threshold'",
+        "clean - --subject-threshold 7, option '--topic-threshold'",
+        "clean - --topic-threshold, option '--topic-threshold'",
+        "clean - --topic-threshold --strict, option '--topic-threshold'",
+        "clean - --topic-threshold 0.1 --topic-threshold 0.2, option '--topic-threshold'",
+        "clean - --any-topic --any-topic, option '--any-topic'",
+        "train - --from-scratch --any-topic, --any-topic applies",
+        "train - --from-scratch --subject-threshold 0.1, --topic-threshold applies"
+    })
+    void errorsUseTheDocumentedSpelling(String arguments, String message) {
+        Run run = Run.in(root, "", (Object[]) arguments.split(" ", -1));
+        assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
+        assertThat(run.err()).contains(message).doesNotContain("subject");
+    }
+
     @Test
-    void errorsUseTheDocumentedSpelling() {
-        assertThat(clean("", "--topic-threshold", 7).err()).contains("option '--topic-threshold'");
+    void theCountIncludesEveryArticleThatTheOutputMarks() {
+        String input = Samples.jsonl() + Samples.line("d", FOOTBALL + "\nThe match was shown on television.");
+        Run run = clean(input, "--to", "jsonl", "--keep", "television");
+        assertThat(run.lines())
+                .filteredOn(line -> line.contains("\"topic\": \"off-topic\""))
+                .hasSize(2);
+        assertThat(run.err()).contains("2 articles off-topic (not about geopolitics): 1 emptied, 1 kept");
+    }
+
+    @Test
+    void theTopicOfADisabledFilterIsNotNamed() {
+        Run run = clean(FOOTBALL, "--any-topic", "--skip-off-topic", "--drop", "the");
+        assertThat(run.err()).contains("1 article off-topic: 1 left out").doesNotContain("geopolitics");
     }
 
     private Run clean(String input, Object... options) {

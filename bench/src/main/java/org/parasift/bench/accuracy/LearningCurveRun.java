@@ -52,7 +52,7 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
         Model anyTopic = builtIn.model().anySubject();
         List<Decisions> base = score(halves, half -> anyTopic);
         List<List<Object>> rows = new ArrayList<>();
-        rows.add(row("no training", "built-in --any-subject", base, base));
+        rows.add(row("no training", "built-in --any-topic", base, base));
         List<Decisions> tuned = base;
         for (int size : sizes) {
             long articles = Math.round(halves.stream()

@@ -25,7 +25,7 @@ public record LabelledSets(Map<String, String> of, List<String> names) {
     /** Articles on geopolitics: what the figures are about. */
     static final String DEV = "articles-dev";
 
-    /** Articles on other subjects. */
+    /** Articles on other topics. */
     static final String OTHER = "articles-other";
 
     public LabelledSets {

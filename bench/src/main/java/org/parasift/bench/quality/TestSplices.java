@@ -83,7 +83,7 @@ enum TestSplices {
      */
     SINGLE(
             "C",
-            "one kind an article; the first one to four paragraphs of an unlabelled article on another subject, or one or"
+            "one kind an article; the first one to four paragraphs of an unlabelled article on another topic, or one or"
                     + " two from the middle of one on geopolitics, inside the body; a decorated list of three to seven titles"
                     + " of unlabelled articles behind the end; the title first and again anywhere, as it is, in capitals or"
                     + " with the site’s name") {
@@ -172,7 +172,7 @@ enum TestSplices {
     private static final List<String> HEADS =
             List.of("Elsewhere on the web", "Editors’ picks", "In case you missed it");
 
-    /** Prose of a story on another subject. */
+    /** Prose of a story on another topic. */
     static final String UNRELATED = "unrelated prose";
 
     /** Prose of another story on geopolitics. */

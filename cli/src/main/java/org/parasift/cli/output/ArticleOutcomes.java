@@ -103,8 +103,10 @@ public final class ArticleOutcomes {
             long kept = offTopic - offTopicDropped;
             console.complain(Figures.count(offTopic, "article") + " off-topic"
                     + model.topicModel()
+                            .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
                             .map(topic -> " (not about " + topic.name() + ")")
-                            .orElse("") + ": "
+                            .orElse("")
+                    + ": "
                     + Figures.grouped(offTopicDropped) + (skipped ? " left out" : " emptied")
                     + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
                     + (offTopicDropped == 0 || !model.judgesSubject()

@@ -55,7 +55,7 @@ public final class TrainCommand extends BaseCommand {
             List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--compact", "--preset", "--shipped");
 
     /** Options that apply only to fine-tuning. */
-    private static final List<String> BASE_OPTIONS = List.of("--model", "--any-subject", "--subject-threshold");
+    private static final List<String> BASE_OPTIONS = List.of("--model", "--any-topic", "--topic-threshold");
 
     @Parameters(arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA + " Default: the seeds.")
     private @Nullable Path data;
@@ -64,9 +64,11 @@ public final class TrainCommand extends BaseCommand {
             names = {"-o", "--output"},
             converter = OptionValues.ModelPath.class,
             paramLabel = "MODEL.psm",
-            description = "Model file, or - for standard output (default: model/parasift.psm, inside the checkout"
-                    + " if run from one). The manifest and metrics are written next to it as JSON, except"
-                    + " with --preset and --shipped.")
+            description =
+                    "Model file, or - for standard output (default: model/parasift.psm, or model/news.psm with --preset"
++ " and --shipped). If parasift belongs to a checkout, the default is in the checkout, from any working"
++ " directory; otherwise it is in the working directory. The manifest and metrics are"
++ " written next to the model as JSON, except with --preset and --shipped.")
     private @Nullable Path output;
 
     @Mixin
