@@ -2,6 +2,8 @@ package org.parasift.cli.command.evaluation;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -110,19 +112,15 @@ public final class InspectCommand extends BaseCommand {
                 rowOf.put(model.key(row), row);
             }
         }
-        int first = model.labels().size() == 2 ? 1 : 0;
-        for (int label = first; label < model.labels().size(); label++) {
+        boolean binary = model.labels().size() == 2;
+        for (int label = binary ? 1 : 0; label < model.labels().size(); label++) {
             int of = label;
-            List<Map.Entry<Long, Integer>> rows = rowOf.entrySet().stream()
-                    .sorted(Comparator.comparingDouble(entry -> -model.weight(entry.getValue(), of)))
-                    .toList();
-            text.append("\nstrongest for ").append(model.labels().get(label)).append('\n');
-            rows.stream().limit(features).forEach(entry -> line(text, model, entry, of));
-            if (first == 1) {
-                text.append("\nstrongest for ").append(model.labels().get(0)).append('\n');
-                for (int i = rows.size() - 1; i >= Math.max(0, rows.size() - features); i--) {
-                    line(text, model, rows.get(i), 0);
-                }
+            List<Integer> rows = new ArrayList<>(rowOf.values());
+            rows.sort(Comparator.comparingDouble(row -> -model.weight(row, of)));
+            weights(text, model, rows, label);
+            if (binary) {
+                Collections.reverse(rows);
+                weights(text, model, rows, 0);
             }
         }
     }
@@ -137,8 +135,11 @@ public final class InspectCommand extends BaseCommand {
                 .forEach(column -> text.append(Figures.line(Figures.grouped(column.getValue()), column.getKey())));
     }
 
-    private static void line(StringBuilder text, Model model, Map.Entry<Long, Integer> entry, int label) {
-        String name = model.names().get(entry.getKey());
-        text.append(Figures.line(Figures.signed(model.weight(entry.getValue(), label)), String.valueOf(name)));
+    private void weights(StringBuilder text, Model model, List<Integer> rows, int label) {
+        text.append("\nstrongest for " + model.labels().get(label) + "\n");
+        for (int row : rows.subList(0, Math.min(features, rows.size()))) {
+            String name = String.valueOf(model.names().get(model.key(row)));
+            text.append(Figures.line(Figures.signed(model.weight(row, label)), name));
+        }
     }
 }

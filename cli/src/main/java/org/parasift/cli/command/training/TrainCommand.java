@@ -66,9 +66,9 @@ public final class TrainCommand extends BaseCommand {
             paramLabel = "MODEL.psm",
             description =
                     "Model file, or - for standard output (default: model/parasift.psm, or model/news.psm with --preset"
-+ " and --shipped). If parasift belongs to a checkout, the default is in the checkout, from any working"
-+ " directory; otherwise it is in the working directory. The manifest and metrics are"
-+ " written next to the model as JSON, except with --preset and --shipped.")
+                            + " and --shipped). If parasift belongs to a checkout, the default is in the checkout, from any working"
+                            + " directory; otherwise it is in the working directory. The manifest and metrics are"
+                            + " written next to the model as JSON, except with --preset and --shipped.")
     private @Nullable Path output;
 
     @Mixin
