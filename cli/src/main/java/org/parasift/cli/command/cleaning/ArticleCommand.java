@@ -16,7 +16,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
-import org.parasift.cli.command.options.SingleOutputOption.Body;
+import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -99,7 +99,7 @@ abstract class ArticleCommand extends BaseCommand {
     }
 
     /** Writes the output and the other files so that an interrupted run can be resumed. */
-    final void write(List<Path> others, Supplier<String> command, Body<@Nullable OutputFiles> body) throws IOException {
+    final void write(List<Path> others, Supplier<String> command, FilesBody body) throws IOException {
         output.write(others, resume, command, files -> {
             if (files != null) {
                 console.writing(files);

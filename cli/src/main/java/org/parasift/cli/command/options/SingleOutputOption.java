@@ -33,9 +33,13 @@ public final class SingleOutputOption {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec verb;
 
-    /** Writes to an output. */
-    public interface Body<T extends @Nullable Object> {
-        void write(T output) throws IOException;
+    public interface Body {
+        void write(RecordOutput out) throws IOException;
+    }
+
+    public interface FilesBody {
+        /** Writes to the files, or to standard output where there are none. */
+        void write(@Nullable OutputFiles files) throws IOException;
     }
 
     public boolean toFile() {
@@ -107,17 +111,16 @@ public final class SingleOutputOption {
     }
 
     /** Runs, and completes the file if there is one. */
-    public void write(Console console, Body<RecordOutput> body) throws IOException {
+    public void write(Console console, Body body) throws IOException {
         write(List.of(), false, () -> "", files -> body.write(files == null ? console.out() : files.out(0)));
     }
 
     /**
-     * Opens this file and the others, runs, and completes them. The body gets null if there is no file.
+     * Opens this file and the others, runs, and completes them.
      *
      * @param command describes the run, which must be the same to resume it
      */
-    public void write(List<Path> others, boolean resume, Supplier<String> command, Body<@Nullable OutputFiles> body)
-            throws IOException {
+    public void write(List<Path> others, boolean resume, Supplier<String> command, FilesBody body) throws IOException {
         Optional<Path> folder = folder();
         if (folder.isPresent()) {
             Files.createDirectories(folder.get());
