@@ -182,7 +182,8 @@ public final class HtmlRun {
         String input = pages.size() + " pages from " + sites + " sites";
         return new ScoreReport("html", "Article extraction from HTML", tables, hashes, input)
                 .withFinding(
-                        "In cross-validation by site, Parasift scores an F1 of %.3f and trafilatura %.3f; on the first fold, which was not used to develop the features, %.3f and %.3f.",
+                        "On the sites not used to develop its features, Parasift's F1 is %3$.3f, against %4$.3f for"
+                                + " trafilatura 2.2.0. On all sites, in cross-validation, it is %1$.3f against %2$.3f.",
                         f1(results(OURS, page -> true)).value(),
                         f1(results(TRAFILATURA, page -> true)).value(),
                         f1(results(OURS, firstFold)).value(),

@@ -21,7 +21,17 @@ public record IndexPage(List<StoredReport> reports) {
 
     /** Reports are sorted by the first word of their name. The empty string stands for any that is not listed. */
     private static final List<String> ORDER = List.of(
-            "peers", "quality", "builtin", "tokenizers", "", "labelling", "accuracy", "score", "spark", "endtoend");
+            "peers",
+            "blind",
+            "topic",
+            "builtin",
+            "tokenizers",
+            "",
+            "labelling",
+            "accuracy",
+            "score",
+            "spark",
+            "endtoend");
 
     public IndexPage {
         reports = reports.stream()
