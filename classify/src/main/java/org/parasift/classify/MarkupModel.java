@@ -52,11 +52,8 @@ public final class MarkupModel {
      * @throws IllegalArgumentException if the trees have other columns or more than one output
      */
     public static MarkupModel of(Trees first, Trees second, Map<String, String> manifest) {
-        MarkupRows empty = MarkupRows.of(
-                new WebPage.Builder()
-                        .build("", "", PageMetadata.NONE, List.of(), "", "")
-                        .tree(),
-                first.columns().contains(ROLE));
+        WebPage page = new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", "");
+        MarkupRows empty = MarkupRows.of(page.tree(), first.columns().contains(ROLE));
         if (first.outputs() != 1
                 || second.outputs() != 1
                 || !first.columns().equals(empty.columns())
@@ -80,13 +77,13 @@ public final class MarkupModel {
     }
 
     static MarkupModel readSections(ModelReader in) {
-        Map<String, ModelReader> sections = ModelContainer.sections(in, SECTIONS);
+        ModelContainer file = new ModelContainer(in, SECTIONS);
         try {
             MarkupModel model = of(
-                    new Trees(ModelContainer.all(sections, "MRK1", TreeSection::read)),
-                    new Trees(ModelContainer.all(sections, "MRK2", TreeSection::read)),
-                    ModelContainer.all(sections, "MANI", ModelContainer::readManifest));
-            return new MarkupModel(model.first, model.second, model.manifest, ModelContainer.readOmitted(sections));
+                    new Trees(file.required("MRK1", TreeSection::read)),
+                    new Trees(file.required("MRK2", TreeSection::read)),
+                    file.required("MANI", ModelContainer::readManifest));
+            return new MarkupModel(model.first, model.second, model.manifest, file.omitted());
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }

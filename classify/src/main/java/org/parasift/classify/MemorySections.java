@@ -12,18 +12,10 @@ final class MemorySections {
         to.writeInt(lexicon.dimensions());
         to.writeFloat(lexicon.unknownIdf());
         to.writeInt(lexicon.size());
-        for (int i = 0; i < lexicon.size(); i++) {
-            to.writeLong(lexicon.key(i));
-        }
-        for (int i = 0; i < lexicon.size(); i++) {
-            to.writeFloat(lexicon.idf(i));
-        }
-        for (int i = 0; i < lexicon.size(); i++) {
-            to.writeFloat(lexicon.scale(i));
-        }
-        for (int i = 0; i < lexicon.size(); i++) {
-            to.write(lexicon.vector(i));
-        }
+        to.writeEach(lexicon.size(), i -> to.writeLong(lexicon.key(i)));
+        to.writeEach(lexicon.size(), i -> to.writeFloat(lexicon.idf(i)));
+        to.writeEach(lexicon.size(), i -> to.writeFloat(lexicon.scale(i)));
+        to.writeEach(lexicon.size(), i -> to.write(lexicon.vector(i)));
     }
 
     static Lexicon readLexicon(ModelReader from) {
@@ -41,15 +33,9 @@ final class MemorySections {
 
     static void writeMemory(LineMemory memory, ModelWriter to) throws IOException {
         to.writeInt(memory.size());
-        for (int i = 0; i < memory.size(); i++) {
-            to.writeLong(memory.key(i));
-        }
-        for (int i = 0; i < memory.size(); i++) {
-            to.writeInt(memory.articles(i));
-        }
-        for (int i = 0; i < memory.size(); i++) {
-            to.writeInt(memory.sites(i));
-        }
+        to.writeEach(memory.size(), i -> to.writeLong(memory.key(i)));
+        to.writeEach(memory.size(), i -> to.writeInt(memory.articles(i)));
+        to.writeEach(memory.size(), i -> to.writeInt(memory.sites(i)));
     }
 
     static LineMemory readMemory(ModelReader from) {

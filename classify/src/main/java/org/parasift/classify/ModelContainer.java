@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,7 +22,29 @@ final class ModelContainer {
     /** The newest version that is read and written. */
     static final int VERSION = 4;
 
-    private ModelContainer() {}
+    private final Map<String, ModelReader> sections = new HashMap<>();
+
+    /** Splits a file into its sections, which must appear in the order of the given tags. */
+    ModelContainer(ModelReader in, List<String> tags) {
+        int at = -1;
+        while (in.hasMore()) {
+            StringBuilder tag = new StringBuilder();
+            for (int i = 0; i < 4; i++) {
+                tag.append((char) in.readByte("section tag"));
+            }
+            String name = tag.toString();
+            int place = tags.indexOf(name);
+            if (place < 0 && name.equals("MRK1")) {
+                throw new ModelFormatException("this is a markup model (use --markup-model)");
+            }
+            if (place <= at) {
+                throw new ModelFormatException("section '" + name + "' "
+                        + (place < 0 ? "is unknown to this version" : "is repeated or out of order"));
+            }
+            at = place;
+            sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));
+        }
+    }
 
     /** Wraps sections in the header and checksum. */
     static void write(int version, ModelWriter.Output<ModelWriter> sections, OutputStream target) throws IOException {
@@ -63,45 +85,19 @@ final class ModelContainer {
         return in;
     }
 
-    /** Splits a file into its sections, which must appear in the order of the given tags. */
-    static Map<String, ModelReader> sections(ModelReader in, List<String> tags) {
-        Map<String, ModelReader> sections = new LinkedHashMap<>();
-        int at = -1;
-        while (in.hasMore()) {
-            StringBuilder tag = new StringBuilder();
-            for (int i = 0; i < 4; i++) {
-                tag.append((char) in.readByte("section tag"));
-            }
-            String name = tag.toString();
-            int place = tags.indexOf(name);
-            if (place < 0 && name.equals("MRK1")) {
-                throw new ModelFormatException("this is a markup model (use --markup-model)");
-            }
-            if (place <= at) {
-                throw new ModelFormatException("section '" + name + "' "
-                        + (place < 0 ? "is unknown to this version" : "is repeated or out of order"));
-            }
-            at = place;
-            sections.put(name, in.slice(in.readInt("size of section " + name), "section " + name));
-        }
-        return sections;
-    }
-
     /** Writes the section {@code OMIT}, if any rule is omitted. */
     static void writeOmitted(Set<FixedRule> rules, ModelWriter out) throws IOException {
         if (!rules.isEmpty()) {
-            out.section(
-                    "OMIT",
-                    to -> to.writeTexts(
-                            rules.stream().map(FixedRule::name).sorted().toList()));
+            List<String> names = rules.stream().map(FixedRule::name).sorted().toList();
+            out.section("OMIT", to -> to.writeTexts(names));
         }
     }
 
     /** Reads the section {@code OMIT}; throws {@link IllegalArgumentException} for an unknown rule. */
-    static Set<FixedRule> readOmitted(Map<String, ModelReader> sections) {
+    Set<FixedRule> omitted() {
         Set<FixedRule> rules = Set.of();
-        for (String name : optional(sections, "OMIT", from -> from.readTexts("omitted rules"))
-                .orElse(List.of())) {
+        for (String name :
+                optional("OMIT", from -> from.readTexts("omitted rules")).orElse(List.of())) {
             rules = FixedRule.valueOf(name).addedTo(rules);
         }
         return rules;
@@ -111,12 +107,16 @@ final class ModelContainer {
         return from.readMap(8, "manifest", () -> from.readText("manifest key"), () -> from.readText("manifest value"));
     }
 
-    static <T> Optional<T> optional(Map<String, ModelReader> sections, String tag, Function<ModelReader, T> reader) {
-        return sections.containsKey(tag) ? Optional.of(all(sections, tag, reader)) : Optional.empty();
+    boolean has(String tag) {
+        return sections.containsKey(tag);
+    }
+
+    <T> Optional<T> optional(String tag, Function<ModelReader, T> reader) {
+        return has(tag) ? Optional.of(required(tag, reader)) : Optional.empty();
     }
 
     /** Reads a section and verifies that no bytes remain. */
-    static <T> T all(Map<String, ModelReader> sections, String tag, Function<ModelReader, T> reader) {
+    <T> T required(String tag, Function<ModelReader, T> reader) {
         ModelReader from = sections.get(tag);
         if (from == null) {
             throw new ModelFormatException("section " + tag + " is missing");

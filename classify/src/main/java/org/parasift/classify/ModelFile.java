@@ -4,7 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,9 +50,7 @@ public final class ModelFile {
                     StandardOpenOption.CREATE,
                     StandardOpenOption.TRUNCATE_EXISTING,
                     StandardOpenOption.WRITE)) {
-                for (ByteBuffer left = ByteBuffer.wrap(bytes(model)); left.hasRemaining(); ) {
-                    out.write(left);
-                }
+                Channels.newOutputStream(out).write(bytes(model));
                 out.force(false); // some systems tell only then that the disk is full
             }
             Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);

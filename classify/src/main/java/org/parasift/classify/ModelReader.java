@@ -1,8 +1,8 @@
 package org.parasift.classify;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -124,17 +124,18 @@ final class ModelReader {
         return read;
     }
 
+    /** Reads a count, then that many bytes. */
+    byte[] readBlock(String what) {
+        return readBytes(readInt(what), what);
+    }
+
     String readText(String what) {
-        int size = readCount(1, what);
-        String text = new String(bytes.array(), bytes.arrayOffset() + bytes.position(), size, StandardCharsets.UTF_8);
-        if (text.indexOf('\uFFFD') >= 0) { // may have replaced malformed bytes
-            try {
-                StandardCharsets.UTF_8.newDecoder().decode(bytes.slice(bytes.position(), size));
-            } catch (CharacterCodingException e) {
-                throw new ModelFormatException(what + " is not UTF-8", e);
-            }
+        byte[] utf8 = readBlock(what);
+        String text = new String(utf8, StandardCharsets.UTF_8);
+        // Malformed bytes are replaced with U+FFFD, which does not encode to them again.
+        if (text.indexOf('\uFFFD') >= 0 && !Arrays.equals(utf8, text.getBytes(StandardCharsets.UTF_8))) {
+            throw new ModelFormatException(what + " is not UTF-8");
         }
-        skip(size);
         return text;
     }
 

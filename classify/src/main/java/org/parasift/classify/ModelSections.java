@@ -1,11 +1,7 @@
 package org.parasift.classify;
 
-import static org.parasift.classify.ModelContainer.all;
-import static org.parasift.classify.ModelContainer.optional;
-
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -44,11 +40,8 @@ final class ModelSections {
     }
 
     static void write(Model model, ModelWriter out) throws IOException {
-        out.optional("VECS", model.recipe().vectorTable().filter(table -> !table.isBuiltIn()), (table, to) -> {
-            byte[] bytes = table.toBytes();
-            to.writeInt(bytes.length);
-            to.write(bytes);
-        });
+        Optional<VectorTable> custom = model.recipe().vectorTable().filter(table -> !table.isBuiltIn());
+        out.optional("VECS", custom, (table, to) -> to.writeBlock(table.toBytes()));
         out.section("RECP", to -> to.writeText(model.recipe().toString()));
         out.section("LABL", to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
@@ -85,66 +78,56 @@ final class ModelSections {
         });
         out.section("MANI", to -> to.writeMap(model.manifest(), to::writeText, to::writeText));
         out.section("NAME", to -> to.writeMap(model.names(), to::writeLong, to::writeText));
-        out.section(
-                "GOLD",
-                to -> to.writeAll(model.selfChecks(), check -> {
-                    to.writeText(check.text());
-                    for (double probability : check.probabilities()) {
-                        to.writeDouble(probability);
-                    }
-                }));
+        out.section("GOLD", to -> to.writeAll(model.selfChecks(), check -> check.write(to)));
     }
 
     static Model read(ModelReader in) {
-        Map<String, ModelReader> sections = ModelContainer.sections(in, List.of(TAGS));
+        ModelContainer file = new ModelContainer(in, List.of(TAGS));
         try {
-            List<VectorTable> tables = optional(sections, "VECS", ModelSections::readVectors).stream()
-                    .toList();
-            FeatureRecipe recipe = FeatureRecipe.parse(all(sections, "RECP", from -> from.readText("recipe")), tables);
-            List<String> labels = all(sections, "LABL", from -> from.readTexts("labels"));
+            Optional<VectorTable> table =
+                    file.optional("VECS", from -> VectorTable.parse(from.readBlock("vector table")));
+            String text = file.required("RECP", from -> from.readText("recipe"));
+            FeatureRecipe recipe = FeatureRecipe.parse(text, table.stream().toList());
+            List<String> labels = file.required("LABL", from -> from.readTexts("labels"));
             Knowledge knowledge = new Knowledge(
-                    optional(sections, "IDFS", WeightSections::readIdf),
-                    optional(sections, "LEXI", MemorySections::readLexicon),
-                    optional(sections, "LINE", MemorySections::readMemory),
-                    optional(sections, "TEXT", WeightSections::readTextScores));
-            boolean trees = sections.containsKey("TREE");
-            if (trees == sections.containsKey("LINR")) {
+                    file.optional("IDFS", WeightSections::readIdf),
+                    file.optional("LEXI", MemorySections::readLexicon),
+                    file.optional("LINE", MemorySections::readMemory),
+                    file.optional("TEXT", WeightSections::readTextScores));
+            boolean trees = file.has("TREE");
+            if (trees == file.has("LINR")) {
                 throw new ModelFormatException("expected exactly one of the sections LINR and TREE");
             }
-            Optional<RunSmoothing> smoothing = optional(
-                    sections, "RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
-            Optional<Trees> second = optional(sections, "CTXT", from -> new Trees(TreeSection.read(from)));
+            Optional<RunSmoothing> smoothing =
+                    file.optional("RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
+            Optional<Trees> second = file.optional("CTXT", from -> new Trees(TreeSection.read(from)));
             if ((smoothing.isPresent() || second.isPresent()) && !trees) {
                 throw new ModelFormatException(
                         "section " + (smoothing.isPresent() ? "RUNS" : "CTXT") + " without section TREE");
             }
             Link[] link = new Link[1];
-            Scorer scorer = all(sections, trees ? "TREE" : "LINR", from -> {
+            Scorer scorer = file.required(trees ? "TREE" : "LINR", from -> {
                 link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
                 return trees
                         ? new TreeScorer(new Trees(TreeSection.read(from)), smoothing, second)
                         : WeightSections.readWeights(from, knowledge.idf());
             });
             ModelMetadata metadata = new ModelMetadata(
-                    all(sections, "CALI", CalibrationSection::read),
-                    all(
-                            sections,
-                            "POLI",
-                            from -> new DecisionPolicy(
-                                    from.readText("drop label"), from.readDouble("review"), from.readDouble("drop"))),
-                    all(sections, "MANI", ModelContainer::readManifest),
-                    all(sections, "NAME", ModelSections::readNames),
-                    all(sections, "GOLD", from -> readSelfChecks(from, labels.size())));
+                    file.required("CALI", CalibrationSection::read),
+                    file.required("POLI", ModelSections::readPolicy),
+                    file.required("MANI", ModelContainer::readManifest),
+                    file.required("NAME", ModelSections::readNames),
+                    file.required("GOLD", from -> SelfCheck.readAll(from, labels.size())));
             ModelParts parts = new ModelParts(
                     recipe,
                     labels,
                     link[0],
                     scorer,
                     knowledge,
-                    readTopic(sections),
-                    optional(sections, "FINE", FineTuning::read).orElse(null),
-                    optional(sections, "LANG", MarkupModel::readSections).orElse(null),
-                    ModelContainer.readOmitted(sections));
+                    readTopic(file),
+                    file.optional("FINE", FineTuning::read).orElse(null),
+                    file.optional("LANG", MarkupModel::readSections).orElse(null),
+                    file.omitted());
             Model model = new Model(parts, metadata);
             Session session = new Session(model.pipeline());
             model.selfChecks().forEach(check -> check.verify(session.scoreOnly(check.text()), labels));
@@ -154,24 +137,17 @@ final class ModelSections {
         }
     }
 
-    private static VectorTable readVectors(ModelReader from) {
-        return VectorTable.parse(from.readBytes(from.readCount(1, "vector table"), "vector table"));
+    private static DecisionPolicy readPolicy(ModelReader from) {
+        return new DecisionPolicy(from.readText("drop label"), from.readDouble("review"), from.readDouble("drop"));
     }
 
-    private static @Nullable TopicFilter readTopic(Map<String, ModelReader> sections) {
-        return sections.containsKey("TOPV")
-                ? all(sections, "TOPV", all(sections, "TOPC", TopicFilter::read)::readExtension)
-                : optional(sections, "TOPC", TopicFilter::read).orElse(null);
+    private static @Nullable TopicFilter readTopic(ModelContainer file) {
+        return file.has("TOPV")
+                ? file.required("TOPV", file.required("TOPC", TopicFilter::read)::readExtension)
+                : file.optional("TOPC", TopicFilter::read).orElse(null);
     }
 
     private static SortedMap<Long, String> readNames(ModelReader from) {
         return from.readMap(12, "names", () -> from.readLongs(1, "name key")[0], () -> from.readText("name"));
-    }
-
-    private static List<SelfCheck> readSelfChecks(ModelReader from, int labels) {
-        return from.readList(
-                4 + 8L * labels,
-                "golden texts",
-                () -> SelfCheck.of(from.readText("golden text"), from.readDoubles(labels, "golden probabilities")));
     }
 }

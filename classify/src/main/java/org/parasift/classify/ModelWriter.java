@@ -39,10 +39,21 @@ final class ModelWriter extends DataOutputStream {
         }
     }
 
+    /** Writes the number of bytes, then the bytes. */
+    void writeBlock(byte[] bytes) throws IOException {
+        writeInt(bytes.length);
+        write(bytes);
+    }
+
     void writeText(String text) throws IOException {
-        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
-        writeInt(utf8.length);
-        write(utf8);
+        writeBlock(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Writes the items with indices below {@code count}, but not their number. */
+    void writeEach(int count, Output<Integer> item) throws IOException {
+        for (int i = 0; i < count; i++) {
+            item.write(i);
+        }
     }
 
     void writeTexts(List<String> texts) throws IOException {

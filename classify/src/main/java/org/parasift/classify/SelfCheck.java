@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 
@@ -9,6 +10,18 @@ record SelfCheck(String text, List<Double> probabilities) {
 
     static SelfCheck of(String text, double[] probabilities) {
         return new SelfCheck(text, Arrays.stream(probabilities).boxed().toList());
+    }
+
+    static List<SelfCheck> readAll(ModelReader from, int labels) {
+        return from.readList(
+                4 + 8L * labels,
+                "golden texts",
+                () -> of(from.readText("golden text"), from.readDoubles(labels, "golden probabilities")));
+    }
+
+    void write(ModelWriter to) throws IOException {
+        to.writeText(text);
+        to.writeEach(probabilities.size(), label -> to.writeDouble(probabilities.get(label)));
     }
 
     /** Throws {@link ModelFormatException} unless the given probabilities equal the stored ones. */

@@ -64,13 +64,11 @@ public final class TopicModel {
      * @return the model
      */
     public static TopicModel of(double bias, long[] keys, double[] weights, Idf idf, double threshold, double review) {
-        return new TopicModel(
-                LinearWeights.sorted(new double[] {bias}, keys, weights).sharing(idf),
-                idf,
-                threshold,
-                review,
-                DEFAULT_NAME,
-                null);
+        return of(LinearWeights.sorted(new double[] {bias}, keys, weights), idf, threshold, review);
+    }
+
+    private static TopicModel of(LinearWeights weights, Idf idf, double threshold, double review) {
+        return new TopicModel(weights.sharing(idf), idf, threshold, review, DEFAULT_NAME, null);
     }
 
     /**
@@ -206,12 +204,6 @@ public final class TopicModel {
         double threshold = from.readDouble("topic threshold");
         double review = from.readDouble("topic review threshold");
         Idf idf = WeightSections.readIdf(from);
-        return new TopicModel(
-                WeightSections.readWeights(from, Optional.of(idf)).sharing(idf),
-                idf,
-                threshold,
-                review,
-                DEFAULT_NAME,
-                null);
+        return of(WeightSections.readWeights(from, Optional.of(idf)), idf, threshold, review);
     }
 }

@@ -11,9 +11,7 @@ final class TreeSection {
     static void write(TreeNodes trees, ModelWriter to) throws IOException {
         to.writeTexts(trees.columns());
         to.writeInt(trees.outputs());
-        for (int output = 0; output < trees.outputs(); output++) {
-            to.writeDouble(trees.base(output));
-        }
+        to.writeEach(trees.outputs(), output -> to.writeDouble(trees.base(output)));
         to.writeInt(trees.trees());
         for (int tree = 0; tree < trees.trees(); tree++) {
             int root = trees.root(tree);

@@ -1,7 +1,6 @@
 package org.parasift.classify;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntToLongFunction;
@@ -23,10 +22,9 @@ final class WeightSections {
     /** Writes weights. If {@code packed} is true, 8-bit weights are compressed. */
     static void writeWeights(LinearWeights weights, Optional<Idf> idf, boolean packed, ModelWriter to)
             throws IOException {
-        to.writeInt(weights.outputs());
-        for (double bias : weights.biases()) {
-            to.writeDouble(bias);
-        }
+        double[] bias = weights.biases();
+        to.writeInt(bias.length);
+        to.writeEach(bias.length, c -> to.writeDouble(bias[c]));
         Quantization quantization = weights.quantization();
         boolean compact = !quantization.equals(Quantization.NONE);
         boolean shared = compact && idf.isPresent() && weights.hasKeysOf(idf.get());
@@ -44,15 +42,10 @@ final class WeightSections {
                     to.writeFloat(weights.weight(row, c));
                 }
             }
-            return;
-        }
-        byte[] bytes = bytes(weights);
-        if (packed) {
-            byte[] fewer = PackedWeights.pack(bytes, weights.outputs());
-            to.writeInt(fewer.length);
-            to.write(fewer);
+        } else if (packed) {
+            to.writeBlock(PackedWeights.pack(bytes(weights), weights.outputs()));
         } else {
-            to.write(bytes);
+            to.write(bytes(weights));
         }
     }
 
@@ -91,14 +84,11 @@ final class WeightSections {
             throw new ModelFormatException(
                     rows + " features with the keys of " + idf.get().size() + " idf weights");
         }
-        long[] keys = shared ? new long[rows] : readKeys(rows, keyBits, from);
-        if (shared) {
-            Arrays.setAll(keys, idf.get()::key);
-        }
+        long[] keys =
+                shared ? IntStream.range(0, rows).mapToLong(idf.get()::key).toArray() : readKeys(rows, keyBits, from);
         long count = (long) rows * bias.length;
         byte[] bytes = packed
-                ? PackedWeights.unpack(
-                        from.readBytes(from.readCount(1, "packed weights"), "packed weights"), count, bias.length)
+                ? PackedWeights.unpack(from.readBlock("packed weights"), count, bias.length)
                 : from.readBytes(count, "weights");
         float[] weights = new float[scales.length + bytes.length]; // starts with a row of zeros
         for (int c = 0; c < scales.length; c++) {
@@ -119,26 +109,21 @@ final class WeightSections {
     }
 
     static TextScorer readTextScores(ModelReader from) {
-        List<String> names = from.readTexts("names");
-        return new TextScores(names, readWeights(from, Optional.empty()));
+        return new TextScores(from.readTexts("names"), readWeights(from, Optional.empty()));
     }
 
     static void writeIdf(Idf idf, ModelWriter to) throws IOException {
         Idf.Steps steps = idf.steps();
         to.writeByte(steps.keyBits());
-        if (steps.keyBits() != Long.SIZE) {
+        boolean exact = steps.keyBits() == Long.SIZE;
+        if (!exact) {
             to.writeFloat(steps.least());
             to.writeFloat(steps.step());
         }
         to.writeInt(idf.size());
         writeKeys(idf.size(), idf::key, steps.keyBits(), to);
-        for (int i = 0; i < idf.size(); i++) {
-            if (steps.keyBits() == Long.SIZE) {
-                to.writeFloat(idf.weight(i));
-            } else {
-                to.writeByte(steps.count(idf.weight(i)));
-            }
-        }
+        to.writeEach(
+                idf.size(), exact ? i -> to.writeFloat(idf.weight(i)) : i -> to.writeByte(steps.count(idf.weight(i))));
     }
 
     static Idf readIdf(ModelReader from) {
