@@ -33,10 +33,8 @@ final class BlockScores {
         this.first = own.score(model.first());
         this.rows = own.secondStage(first);
         this.learned = first.clone();
-        rows.score(
-                model.second(),
-                IntStream.range(0, first.length).filter(this::isOpen).toArray(),
-                learned);
+        int[] open = IntStream.range(0, first.length).filter(this::isOpen).toArray();
+        rows.score(model.second(), open, learned);
         this.rescued = new boolean[learned.length];
         boolean[] story = new boolean[learned.length];
         for (int i = 0; i < story.length; i++) {

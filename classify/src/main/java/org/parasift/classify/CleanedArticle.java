@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +55,7 @@ public final class CleanedArticle {
     /** {@return the removed spans in text order, without overlaps; their reasons are computed on the first call} */
     public synchronized List<RemovedSpan> removed() {
         if (removed == null) {
-            removed = explain();
+            removed = cuts.stream().map(this::explain).toList();
         }
         return removed;
     }
@@ -110,18 +109,10 @@ public final class CleanedArticle {
         return Optional.of(rules.get(paragraph)).filter(rule -> !rule.isEmpty());
     }
 
-    private List<RemovedSpan> explain() {
-        List<RemovedSpan> spans = new ArrayList<>();
-        for (ParagraphCuts.Span cut : cuts) {
-            int index = cut.paragraph().index();
-            String reason = rule(index).orElseGet(() -> classifier.removalReason(original, verdicts.get(index)));
-            spans.add(new RemovedSpan(
-                    verdicts.get(index),
-                    cut.start(),
-                    cut.end(),
-                    original.text().substring(cut.start(), cut.end()),
-                    reason));
-        }
-        return List.copyOf(spans);
+    private RemovedSpan explain(ParagraphCuts.Span cut) {
+        int index = cut.paragraph().index();
+        String text = original.text().substring(cut.start(), cut.end());
+        String reason = rule(index).orElseGet(() -> classifier.removalReason(original, verdicts.get(index)));
+        return new RemovedSpan(verdicts.get(index), cut.start(), cut.end(), text, reason);
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.stream.Stream;
 import org.parasift.features.Page;
+import org.parasift.features.text.Buffers;
 
 /**
  * Second-stage features that describe a paragraph's surroundings by the first-stage scores. Owned by one thread.
@@ -76,17 +77,15 @@ final class ContextColumns {
         scores = firstScores;
         outputs = outputsEach;
         size = page.paragraphs();
-        if (first.length < size) {
-            first = new double[Math.max(size, 2 * first.length)];
-            odds = new double[first.length];
-            chars = new float[first.length];
-            spamBefore = new double[first.length + 1];
-            proseBefore = new int[first.length + 1];
-            isProse = new boolean[first.length];
-            inStory = new float[first.length];
-            notInStory = new float[first.length];
-            sameShape = new float[first.length];
-        }
+        first = Buffers.fit(first, size);
+        odds = Buffers.fit(odds, size);
+        chars = Buffers.fit(chars, size);
+        spamBefore = Buffers.fit(spamBefore, size + 1);
+        proseBefore = Buffers.fit(proseBefore, size + 1);
+        isProse = Buffers.fit(isProse, size);
+        inStory = Buffers.fit(inStory, size);
+        notInStory = Buffers.fit(notInStory, size);
+        sameShape = Buffers.fit(sameShape, size);
         double sum = 0;
         for (int p = 0; p < size; p++) {
             chars[p] = page.length(p);

@@ -105,11 +105,9 @@ final class ContextScorer {
                                 || second.equals(all.subList(0, withoutPlace - VoiceColumns.NAMES.size()))));
     }
 
-    /** Returns whether second-stage trees have {@link PlaceColumns}, which come last. */
+    /** Returns whether second-stage trees have {@link PlaceColumns}. */
     static boolean readsPlaces(Trees second) {
-        return second.columns()
-                .get(second.columns().size() - 1)
-                .equals(PlaceColumns.NAMES.get(PlaceColumns.NAMES.size() - 1));
+        return second.columns().containsAll(PlaceColumns.NAMES);
     }
 
     /** Returns whether the text that was scored last is an error, bot-check or region-block page. */

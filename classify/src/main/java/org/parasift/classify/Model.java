@@ -486,7 +486,8 @@ public final class Model {
         return new Model(parts.with(other, knowledge()), metadata);
     }
 
+    /** Replaces parts in a way that changes the scores, and therefore drops the self-checks. */
     private Model rescored(ModelParts other) {
-        return new Model(other, metadata.withoutSelfChecks());
+        return new Model(other, new ModelMetadata(calibration(), policy(), manifest(), names(), List.of()));
     }
 }

@@ -20,9 +20,4 @@ record ModelMetadata(
         names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
         selfChecks = List.copyOf(selfChecks);
     }
-
-    /** Drops the self-checks, for a model whose scores have changed. */
-    ModelMetadata withoutSelfChecks() {
-        return new ModelMetadata(calibration, policy, manifest, names, List.of());
-    }
 }

@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
@@ -30,10 +31,8 @@ record ModelParts(
                     "a model for other languages requires a news model with layout features");
         }
         labels = List.copyOf(labels);
-        for (int i = 1; i < labels.size(); i++) {
-            if (labels.get(i - 1).compareTo(labels.get(i)) >= 0) {
-                throw new IllegalArgumentException("labels " + labels + " (expected sorted, each once)");
-            }
+        if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
+            throw new IllegalArgumentException("labels " + labels + " (expected sorted, each once)");
         }
         boolean one = scorer.outputs() == 1 && labels.size() == 2;
         boolean either = link == Link.EITHER && scorer.outputs() >= 2;

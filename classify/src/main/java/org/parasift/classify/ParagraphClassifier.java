@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -287,7 +288,7 @@ public final class ParagraphClassifier {
     /** Returns the markup model's predictions if the article is the text of the configured page, or else the text model's. */
     private Predictions predictions(Article article) {
         TextPredictions text = new TextPredictions(model.pipeline(), sessions, settings, article);
-        if (markup.model == null || markup.page == null || !isSame(markup.page.article(), article)) {
+        if (markup.model == null || markup.page == null || !Objects.equals(markup.page.article(), article)) {
             return text;
         }
         PagePredictions known = predictions;
@@ -296,10 +297,5 @@ public final class ParagraphClassifier {
             predictions = known;
         }
         return known;
-    }
-
-    @SuppressWarnings("ReferenceEquality") // a shortcut: a record compares all its paragraphs
-    private static boolean isSame(Article one, Article other) {
-        return one == other || one.equals(other);
     }
 }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.features.ArticleSubwords;
@@ -15,6 +16,7 @@ import org.parasift.features.ArticleWords;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
+import org.parasift.features.Subwords;
 import org.parasift.token.Tokenizer;
 
 /**
@@ -90,21 +92,15 @@ final class TopicScorer {
             folded.contributions(subwords.count(page, title, story, folded.vocabulary()), 1 - wordShare, bySubword);
         }
         Set<String> distinct = new LinkedHashSet<>(words(title));
-        for (int p = 0; p < page.paragraphs(); p++) {
-            if (story.test(p)) {
-                distinct.addAll(words(page.paragraphText(p)));
-            }
-        }
+        IntStream.range(0, page.paragraphs()).filter(story).forEach(p -> distinct.addAll(words(page.paragraphText(p))));
         List<Reason> reasons = new ArrayList<>();
         Page single = new Page();
         for (String word : distinct) {
             single.open(word, Tokenizer.standard());
             double contribution = take(words.count(single, ""), byStem);
             if (second != null) {
-                contribution += take(
-                        subwords.count(
-                                single, "", paragraph -> true, second.weights().vocabulary()),
-                        bySubword);
+                Subwords vocabulary = second.weights().vocabulary();
+                contribution += take(subwords.count(single, "", paragraph -> true, vocabulary), bySubword);
             }
             if (contribution != 0) {
                 reasons.add(new Reason("word:" + word, 1, contribution));

@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.parasift.features.text.Buffers;
 
 /**
  * Second-stage features for a change of voice. News is told in the third person, whereas comments and appeals say "I", "we" and
@@ -63,14 +64,12 @@ final class VoiceColumns {
     /** Starts a text. Its paragraphs must be added in order. */
     void open(int paragraphs) {
         size = 0;
-        if (notice.length < paragraphs) {
-            counts = new int[KINDS * paragraphs];
-            notice = new float[paragraphs];
-            voiced = new int[paragraphs + 1];
-            personal = new int[paragraphs + 1];
-            reported = new int[paragraphs + 1];
-            comment = new double[paragraphs + 1];
-        }
+        counts = Buffers.fit(counts, KINDS * paragraphs);
+        notice = Buffers.fit(notice, paragraphs);
+        voiced = Buffers.fit(voiced, paragraphs + 1);
+        personal = Buffers.fit(personal, paragraphs + 1);
+        reported = Buffers.fit(reported, paragraphs + 1);
+        comment = Buffers.fit(comment, paragraphs + 1);
     }
 
     /** Adds a paragraph with two of its text scores. */

@@ -1,10 +1,10 @@
 package org.parasift.classify;
 
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -46,17 +46,15 @@ final class WeightChanges {
         int columns = weights.outputs();
         Quantization quantization = new Quantization(Quantization.COMPACT_BITS, scales(weights));
         long mask = KeyTable.high(Quantization.COMPACT_BITS);
-        double[] spreads = IntStream.range(0, weights.rows())
-                .mapToDouble(row -> spread(weights, row))
-                .toArray();
+        double[] spreads = new double[weights.rows()];
+        Arrays.setAll(spreads, row -> spread(weights, row));
         double least = maxRows <= 0 || maxRows >= spreads.length
                 ? 0
                 : Arrays.stream(spreads).sorted().toArray()[spreads.length - maxRows];
         List<Integer> kept = IntStream.range(0, weights.rows())
                 .filter(row -> spreads[row] > 0 && spreads[row] >= least)
                 .boxed()
-                .sorted(Comparator.comparingDouble((Integer row) -> -spreads[row])
-                        .thenComparing(row -> row))
+                .sorted(Comparator.comparingDouble(row -> -spreads[row])) // stable, so earlier rows win ties
                 .limit(maxRows)
                 .sorted()
                 .toList();
@@ -123,14 +121,10 @@ final class WeightChanges {
         rows.values().removeIf(own -> IntStream.range(0, columns).allMatch(c -> own[c] == 0));
         double[] newBias = weights.biases();
         newBias[column] += bias;
-        long[] newKeys = new long[rows.size()];
-        float[] newWeights = new float[rows.size() * columns];
-        int next = 0;
-        for (Map.Entry<Long, float[]> row : rows.entrySet()) {
-            System.arraycopy(row.getValue(), 0, newWeights, next * columns, columns);
-            newKeys[next++] = row.getKey();
-        }
-        return LinearWeights.of(newBias, newKeys, newWeights, quantization);
+        long[] newKeys = rows.keySet().stream().mapToLong(Long::longValue).toArray();
+        FloatBuffer newWeights = FloatBuffer.allocate(rows.size() * columns);
+        rows.values().forEach(newWeights::put);
+        return LinearWeights.of(newBias, newKeys, newWeights.array(), quantization);
     }
 
     /** Keeps only the names of features that have weights. */

@@ -22,14 +22,8 @@ public final class Column {
         this.continuous = continuous;
         this.limits = limits;
         this.flagNames = new String[Math.max(1, limits.length)];
-        this.flagKeys = new long[flagNames.length];
-        flagNames[0] = name;
-        for (int i = 0; i < limits.length; i++) {
-            flagNames[i] = name + "<" + readable(limits[i]);
-        }
-        for (int i = 0; i < flagNames.length; i++) {
-            flagKeys[i] = FeatureKeys.of(flagNames[i]);
-        }
+        Arrays.setAll(flagNames, i -> limits.length == 0 ? name : name + "<" + readable(limits[i]));
+        this.flagKeys = Arrays.stream(flagNames).mapToLong(FeatureKeys::of).toArray();
     }
 
     /** Creates a column without limits, for indicators or for numbers that are usually 0. */

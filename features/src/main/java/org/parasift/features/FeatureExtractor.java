@@ -11,7 +11,6 @@ import org.parasift.features.FeatureFamily.Columns;
 import org.parasift.features.FeatureFamily.Terms;
 import org.parasift.features.text.LineCounts;
 import org.parasift.features.text.WordTable;
-import org.parasift.token.Token;
 import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 
@@ -53,9 +52,7 @@ public final class FeatureExtractor {
                 all.addAll(some.columns());
             } else if (family instanceof Terms selected) {
                 termNames.addAll(selected.names());
-                for (long key : selected.keys()) {
-                    terms.put(key, terms.size());
-                }
+                selected.keys().forEach(key -> terms.put(key, terms.size()));
             }
         }
         this.bags = new WeightedBags(
@@ -130,11 +127,7 @@ public final class FeatureExtractor {
      */
     public void extract(Page page, int paragraph, FeatureNames names) {
         List<String> words = new ArrayList<>();
-        int start = page.text().start(paragraph);
-        String text = new String(page.text().chars(), start, page.text().length(paragraph));
-        for (Token token : tokenizer.tokenize(text)) {
-            words.add(token.text());
-        }
+        tokenizer.tokenize(page.paragraphText(paragraph)).forEach(token -> words.add(token.text()));
         bags.names(page, paragraph, words, names);
         for (Column column : columns) {
             column.names(names);
@@ -156,10 +149,8 @@ public final class FeatureExtractor {
 
     /** {@return the names of the dense features, in the order that {@link #fill} writes them} */
     public List<String> columns() {
-        List<String> names = new ArrayList<>();
-        for (Column column : columns) {
-            names.add(column.name());
-        }
+        List<String> names =
+                new ArrayList<>(Arrays.stream(columns).map(Column::name).toList());
         names.addAll(termNames);
         return names;
     }

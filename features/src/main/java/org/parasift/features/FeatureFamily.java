@@ -455,9 +455,7 @@ public sealed interface FeatureFamily {
 
         @Override
         public void requireKnowledge(Knowledge knowledge) {
-            List<String> known = knowledge.scorer().isEmpty()
-                    ? List.of()
-                    : knowledge.scorer().get().names();
+            List<String> known = knowledge.scorer().map(TextScorer::names).orElse(List.of());
             if (!known.equals(names)) {
                 throw new IllegalArgumentException(
                         "the recipe requires the text scores " + names + ", but found " + known);

@@ -2,7 +2,6 @@ package org.parasift.features;
 
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -48,11 +47,8 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
         if (families.isEmpty()) {
             throw new IllegalArgumentException("a recipe needs at least one feature family");
         }
-        Set<Class<?>> kinds = new HashSet<>();
-        for (FeatureFamily family : families) {
-            if (!kinds.add(family.getClass())) {
-                throw new IllegalArgumentException("duplicate feature family in " + families);
-            }
+        if (families.stream().map(Object::getClass).distinct().count() < families.size()) {
+            throw new IllegalArgumentException("duplicate feature family in " + families);
         }
     }
 
@@ -102,7 +98,7 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
      * @throws IllegalArgumentException if the text is malformed or names another table
      */
     public static FeatureRecipe parse(String text, List<VectorTable> tables) {
-        RecipeParser.Parts parts = RecipeParser.parse(text, tables);
+        RecipeParser.Parts parts = new RecipeParser(text, tables).parse();
         return new FeatureRecipe(parts.tailorings(), parts.families(), parts.weighting());
     }
 
@@ -162,12 +158,8 @@ public record FeatureRecipe(Set<Tailoring> tailorings, List<FeatureFamily> famil
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(RecipeParser.HEAD).append("\ntokens");
-        for (Tailoring tailoring : tailorings) {
-            text.append(' ').append(Weighting.named(tailoring));
-        }
-        for (FeatureFamily family : families) {
-            text.append('\n').append(family.line());
-        }
+        tailorings.forEach(tailoring -> text.append(' ').append(Weighting.named(tailoring)));
+        families.forEach(family -> text.append('\n').append(family.line()));
         return text.append('\n').append(weighting.line()).append('\n').toString();
     }
 }

@@ -1,7 +1,8 @@
 package org.parasift.features;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A set of n-gram lengths from 1 to {@value #MAX}, written as {@code 1,2}.
@@ -42,15 +43,13 @@ public record Orders(int mask) {
     /** The inverse of {@link #toString()}. */
     static Orders parse(String text) {
         String[] parts = text.split(",", -1);
-        int[] lengths = new int[parts.length];
         for (int i = 0; i < parts.length; i++) {
             if (!parts[i].matches("[1-8]") || (i > 0 && parts[i].compareTo(parts[i - 1]) <= 0)) {
                 throw new IllegalArgumentException(
                         "orders '" + text + "' (expected ascending numbers from 1 to " + MAX + ", such as 1,2)");
             }
-            lengths[i] = Integer.parseInt(parts[i]);
         }
-        return of(lengths);
+        return of(Arrays.stream(parts).mapToInt(Integer::parseInt).toArray());
     }
 
     /**
@@ -69,12 +68,9 @@ public record Orders(int mask) {
 
     @Override
     public String toString() {
-        List<String> lengths = new ArrayList<>();
-        for (int length = 1; length <= MAX; length++) {
-            if (has(length)) {
-                lengths.add(String.valueOf(length));
-            }
-        }
-        return String.join(",", lengths);
+        return IntStream.rangeClosed(1, MAX)
+                .filter(this::has)
+                .mapToObj(String::valueOf)
+                .collect(Collectors.joining(","));
     }
 }

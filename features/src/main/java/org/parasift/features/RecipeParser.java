@@ -60,18 +60,14 @@ final class RecipeParser {
     /** The current line number, starting at 1. */
     private int line;
 
-    private RecipeParser(String text, List<VectorTable> tables) {
+    RecipeParser(String text, List<VectorTable> tables) {
         this.tables = tables;
         lines = text.strip().lines().toList();
     }
 
     record Parts(Set<Tailoring> tailorings, List<FeatureFamily> families, Weighting weighting) {}
 
-    static Parts parse(String text, List<VectorTable> tables) {
-        return new RecipeParser(text, tables).parse();
-    }
-
-    private Parts parse() {
+    Parts parse() {
         if (!next("'" + HEAD + "'").equals(HEAD)) {
             throw wrong("'" + HEAD + "'");
         }
@@ -80,10 +76,8 @@ final class RecipeParser {
         String text = next("a feature family");
         while (!text.startsWith("weighting ")) {
             FeatureFamily family = family(text);
-            for (FeatureFamily earlier : families) {
-                if (earlier.getClass() == family.getClass()) {
-                    throw wrong("each family once");
-                }
+            if (families.stream().anyMatch(family.getClass()::isInstance)) {
+                throw wrong("each family once");
             }
             families.add(family);
             text = next("a feature family or 'weighting …'");

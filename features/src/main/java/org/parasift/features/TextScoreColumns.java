@@ -13,9 +13,7 @@ final class TextScoreColumns {
     /** Returns the columns for the named scores. Those in {@code article} and {@code around} get extra columns. */
     static List<Column> columns(List<String> names, List<String> article, List<String> around) {
         List<Column> columns = new ArrayList<>();
-        for (String name : names) {
-            columns.add(score(name));
-        }
+        names.forEach(name -> columns.add(score(name)));
         for (String name : article) {
             columns.add(score(name + "-article"));
             columns.add(score(name + "-relative"));

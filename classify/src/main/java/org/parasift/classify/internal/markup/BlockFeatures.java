@@ -53,9 +53,9 @@ public final class BlockFeatures {
 
     /** Named functions from a block to a number. */
     public static final class Columns {
-        private final List<String> prefixes = new ArrayList<>();
-        private final List<String> suffixes = new ArrayList<>();
-        private final List<IntToDoubleFunction> values = new ArrayList<>();
+        private record Column(String prefix, String suffix, IntToDoubleFunction value) {}
+
+        private final List<Column> columns = new ArrayList<>();
 
         private Columns() {}
 
@@ -65,27 +65,21 @@ public final class BlockFeatures {
 
         /** The name has two parts so that scoring a page concatenates no strings. */
         void add(String prefix, String suffix, IntToDoubleFunction value) {
-            prefixes.add(prefix);
-            suffixes.add(suffix);
-            values.add(value);
+            columns.add(new Column(prefix, suffix, value));
         }
 
         public List<String> names() {
-            List<String> names = new ArrayList<>();
-            for (int c = 0; c < size(); c++) {
-                names.add(prefixes.get(c) + suffixes.get(c));
-            }
-            return names;
+            return columns.stream().map(column -> column.prefix + column.suffix).toList();
         }
 
         public int size() {
-            return values.size();
+            return columns.size();
         }
 
         /** Writes one row per block, starting at column {@code offset}. */
         public void fill(int[] blocks, float[][] rows, int offset) {
             for (int c = 0; c < size(); c++) {
-                IntToDoubleFunction value = values.get(c);
+                IntToDoubleFunction value = columns.get(c).value;
                 for (int r = 0; r < blocks.length; r++) {
                     rows[r][offset + c] = (float) value.applyAsDouble(blocks[r]);
                 }

@@ -1,15 +1,11 @@
 package org.parasift.classify.internal.markup;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import org.parasift.classify.internal.markup.BlockFeatures.Columns;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.classify.internal.text.Resources;
 
 /**
  * The columns that format version 4 adds to {@link BlockFeatures}. They identify notes, quoted posts, round-ups and
@@ -17,7 +13,7 @@ import org.parasift.classify.internal.text.PlaceColumns;
  */
 public final class BlockRoles {
     /** Phrases of boilerplate in about 40 languages. Stored models depend on the exact list. */
-    private static final Keywords CUES = new Keywords(resource("cues.txt"));
+    private static final Keywords CUES = new Keywords(Resources.text(BlockRoles.class, "cues.txt"));
 
     private static final int CUE_CHARS = 200;
     private static final int SHORT = 30;
@@ -128,13 +124,5 @@ public final class BlockRoles {
             since[i] = matches.test(i) ? 0 : i == 0 ? NEAR : Math.min(NEAR, since[i - 1] + 1);
         }
         return i -> since[i];
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = Objects.requireNonNull(BlockRoles.class.getResourceAsStream(name), name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

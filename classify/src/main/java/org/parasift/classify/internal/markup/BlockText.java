@@ -103,8 +103,7 @@ final class BlockText {
         Arrays.fill(kinds, 0x3040, 0xD7B0, (byte) SYLLABLE);
         Arrays.fill(kinds, '0', '9' + 1, (byte) 0);
         for (int sign = 0; sign < SIGN_CHARS.size(); sign++) {
-            for (int i = 0; i < SIGN_CHARS.get(sign).length(); i++) {
-                char c = SIGN_CHARS.get(sign).charAt(i);
+            for (char c : SIGN_CHARS.get(sign).toCharArray()) {
                 kinds[c] = (byte) sign;
             }
         }

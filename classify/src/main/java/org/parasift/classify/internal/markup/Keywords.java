@@ -29,10 +29,10 @@ final class Keywords {
         for (int i = 0; i < table.length(); i++) {
             char c = table.charAt(i);
             // Indic and Thai vowel signs are not letters.
-            if ((Character.isLetter(c) || c >= 0x900) && symbol(c) <= OTHER_LETTER) {
+            if ((Character.isLetter(c) || c >= 0x900) && symbols[c] <= OTHER_LETTER) {
                 char upper = Character.toUpperCase(c);
                 // The capital of the Turkish dotless i already belongs to i.
-                symbols[upper] = symbol(upper) <= OTHER_LETTER ? (char) count : symbols[upper];
+                symbols[upper] = symbols[upper] <= OTHER_LETTER ? (char) count : symbols[upper];
                 symbols[c] = (char) count++;
             }
         }
@@ -49,7 +49,7 @@ final class Keywords {
                 int state = 0;
                 for (int i = 0; i < words[w].length(); i++) {
                     char c = words[w].charAt(i);
-                    int edge = state * width + symbol(c);
+                    int edge = state * width + symbols[c];
                     if (trie[edge] == 0) {
                         trie[edge] = (char) states++;
                     }
@@ -82,10 +82,6 @@ final class Keywords {
         }
     }
 
-    private int symbol(char c) {
-        return symbols[c];
-    }
-
     /** Returns the group names in bit order. */
     List<String> names() {
         return names;
@@ -98,7 +94,7 @@ final class Keywords {
         long groups = 0;
         int end = Math.min(limit, text.length());
         for (int i = 0; i < end; i++) {
-            int symbol = symbol(text.charAt(i));
+            int symbol = symbols[text.charAt(i)];
             if (symbol != GAP || previous != GAP) {
                 state = next[state * width + symbol];
                 groups |= found[state];

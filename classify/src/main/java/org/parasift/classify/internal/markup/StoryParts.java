@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.markup;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -185,12 +186,8 @@ public final class StoryParts {
     }
 
     private static boolean sharesStyle(BlockFeatures page, int block, boolean[] story) {
-        for (int i = block + 1; i < story.length; i++) {
-            if (story[i] && page.layout.sameStyle[i] == page.layout.sameStyle[block]) {
-                return true;
-            }
-        }
-        return false;
+        int[] style = page.layout.sameStyle;
+        return IntStream.range(block + 1, story.length).anyMatch(i -> story[i] && style[i] == style[block]);
     }
 
     private static boolean isCaption(BlockFeatures page, int block) {

@@ -1,15 +1,10 @@
 package org.parasift.classify.internal.text;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -54,7 +49,8 @@ public final class LanguageIdentifier {
         static final Map<Long, Long> WORDS = new HashMap<>();
 
         static {
-            for (String line : resource().split("\n", -1)) {
+            String table = Resources.text(LanguageIdentifier.class, "languages.txt");
+            for (String line : table.split("\n", -1)) {
                 String[] fields = line.split(" ", -1);
                 if (fields.length > 2 && !line.startsWith("#")) {
                     BitSet letters = new BitSet();
@@ -64,14 +60,6 @@ public final class LanguageIdentifier {
                     }
                     LANGUAGES.add(new Language(fields[0], letters));
                 }
-            }
-        }
-
-        private static String resource() {
-            try (InputStream in = LanguageIdentifier.class.getResourceAsStream("languages.txt")) {
-                return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
             }
         }
     }

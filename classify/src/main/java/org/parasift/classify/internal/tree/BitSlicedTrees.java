@@ -4,6 +4,7 @@ import static org.parasift.classify.internal.tree.CompleteTrees.DEPTH;
 import static org.parasift.classify.internal.tree.CompleteTrees.LEAVES;
 
 import java.util.BitSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,10 +57,8 @@ public final class BitSlicedTrees {
 
     /** Converts trees to this form, or returns null if they are too deep or have too many conditions. */
     public static @Nullable BitSlicedTrees of(TreeNodes source) {
-        for (int tree = 0; tree < source.trees(); tree++) {
-            if (source.depth(tree) > DEPTH) {
-                return null;
-            }
+        if (IntStream.range(0, source.trees()).anyMatch(tree -> source.depth(tree) > DEPTH)) {
+            return null;
         }
         SplitConditions conditions = new SplitConditions(source);
         return conditions.size() > Character.MAX_VALUE

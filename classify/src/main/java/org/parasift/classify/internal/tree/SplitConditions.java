@@ -49,19 +49,14 @@ final class SplitConditions {
             }
         }
         float[][] byColumn = new float[columns][];
-        for (int c = 0; c < columns; c++) {
-            byColumn[c] = new float[splits[c]];
-        }
+        Arrays.setAll(byColumn, c -> new float[splits[c]]);
         for (int node = 0; node < source.size(); node++) {
             if (!source.isLeaf(node)) {
                 int column = source.column(node);
                 byColumn[column][--splits[column]] = threshold(source, node);
             }
         }
-        for (int c = 0; c < columns; c++) {
-            byColumn[c] = ascending(byColumn[c]);
-        }
-        return byColumn;
+        return Arrays.stream(byColumn).map(SplitConditions::ascending).toArray(float[][]::new);
     }
 
     /** Sorts values and removes duplicates. */
