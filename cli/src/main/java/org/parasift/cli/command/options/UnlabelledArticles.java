@@ -16,7 +16,7 @@ public final class UnlabelledArticles {
     private UnlabelledArticles() {}
 
     /**
-     * Reads and numbers the articles of files and folders, since file names may repeat. The site and title come from the JSON
+     * Reads and numbers the articles of files and folders, since file names may repeat. The site and title come from the
      * record; the site defaults to the file's subfolder. Unreadable records are reported and skipped.
      */
     public static List<RawArticle> read(Console console, List<String> names) throws IOException {
@@ -49,10 +49,7 @@ public final class UnlabelledArticles {
     private static RawArticle article(Document.Text document, int number) {
         Article own = document.article();
         Article numbered = new Article("unlabelled " + number + " " + own.id(), own.text(), own.paragraphs());
-        String title = document.origin()
-                .json()
-                .map(line -> line.tree().path("title").asText().strip())
-                .orElse("");
+        String title = document.title().strip();
         return new RawArticle(numbered, document.labelledSite(), "", title);
     }
 }
