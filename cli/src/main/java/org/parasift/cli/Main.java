@@ -20,8 +20,7 @@ public final class Main {
         Console console = console();
         // On Ctrl-C, end at a record boundary so that the run can be resumed.
         Runtime.getRuntime().addShutdownHook(new Thread(console::end, "end of output"));
-        int code = Parasift.run(console, args);
-        System.exit(code);
+        System.exit(Parasift.run(console, args));
     }
 
     /** Wraps the streams of this process, as the launcher describes them. */

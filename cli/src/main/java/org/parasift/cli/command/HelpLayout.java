@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
 import picocli.CommandLine.Model.CommandSpec;
@@ -37,19 +38,12 @@ public final class HelpLayout {
             new Group("Large inputs", "--threads --resume"),
             new Group("General options", "--help --version"));
 
-    private record Group(String heading, List<String> options) {
-        Group(String heading, String options) {
-            this(heading, List.of(options.split(" ", -1)));
-        }
-    }
+    /** A heading and the space-separated names of its options. */
+    private record Group(String heading, String options) {}
 
     private HelpLayout() {}
 
-    /**
-     * Applies the layout.
-     *
-     * @param command the program or one of its commands
-     */
+    /** Applies the layout to the program or one of its commands. */
     public static void applyTo(CommandLine command) {
         UsageMessageSpec usage = command.getCommandSpec().usageMessage();
         usage.sortOptions(false)
@@ -86,9 +80,9 @@ public final class HelpLayout {
         Map<String, List<OptionSpec>> groups = new LinkedHashMap<>();
         groups.put("Options", common);
         for (Group group : GROUPS) {
-            List<OptionSpec> options = group.options().stream()
-                    .flatMap(name -> common.stream()
-                            .filter(option -> List.of(option.names()).contains(name)))
+            List<OptionSpec> options = Stream.of(group.options().split(" ", -1))
+                    .map(command.optionsMap()::get)
+                    .filter(common::contains)
                     .toList();
             common.removeAll(options);
             groups.put(group.heading(), options);

@@ -259,8 +259,7 @@ public final class LabelApi implements AutoCloseable {
         ObjectNode answer = JSON.createObjectNode().put("article", article).put("paragraph", paragraph);
         ArrayNode paragraphs = answer.putArray("paragraphs");
         labelling.rows(article).forEach(row -> given(paragraphs.addObject(), row));
-        answer.set("state", state());
-        return answer;
+        return answer.set("state", state());
     }
 
     private ObjectNode state() {
@@ -322,8 +321,7 @@ public final class LabelApi implements AutoCloseable {
 
     private JsonNode saveModel() throws IOException {
         SiteTraining.Lesson lesson = training.await();
-        ObjectNode answer = JSON.createObjectNode();
-        answer.set("state", state());
+        ObjectNode answer = JSON.createObjectNode().set("state", state());
         List<DecisionChange> changes = training.changes();
         long dropped = changes.stream().filter(LabelApi::isDropped).count();
         answer.put("dropped", dropped).put("kept", changes.size() - dropped);

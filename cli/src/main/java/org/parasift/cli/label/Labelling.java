@@ -146,10 +146,9 @@ public final class Labelling {
 
     /** Gives every paragraph of an article the same label in one undoable step. Kinds are kept if the label is unchanged. */
     synchronized void labelAll(int article, int paragraph, String label) throws IOException {
-        change(
-                article,
-                paragraph,
-                row -> labelled(row, label, row.label().equals(label) ? row.kind() : "", Sure.YES, false));
+        UnaryOperator<Example> edit =
+                row -> labelled(row, label, row.label().equals(label) ? row.kind() : "", Sure.YES, false);
+        change(article, paragraph, edit);
     }
 
     /**
@@ -159,12 +158,9 @@ public final class Labelling {
     synchronized void keepStory(int article, int paragraph, List<String> suggestions) throws IOException {
         boolean allSpam =
                 articles.get(article).stream().allMatch(row -> row.label().equals("spam"));
-        fill(
-                article,
-                paragraph,
-                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty()),
-                suggestions,
-                true);
+        Predicate<Example> undecided =
+                row -> row.label().isEmpty() || (allSpam && row.kind().isEmpty());
+        fill(article, paragraph, undecided, suggestions, true);
     }
 
     private void fill(int article, int paragraph, Predicate<Example> which, List<String> labels, boolean accepted)

@@ -101,17 +101,15 @@ public final class ArticleOutcomes {
         tell(console);
         if (offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0))) {
             long kept = offTopic - offTopicDropped;
-            console.complain(Figures.count(offTopic, "article") + " off-topic"
-                    + model.topicModel()
-                            .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
-                            .map(topic -> " (not about " + topic.name() + ")")
-                            .orElse("")
-                    + ": "
+            String about = model.topicModel()
+                    .filter(topic -> model.judgesSubject()) // a disabled filter may be for another topic
+                    .map(topic -> " (not about " + topic.name() + ")")
+                    .orElse("");
+            boolean avoidable = offTopicDropped > 0 && model.judgesSubject();
+            console.complain(Figures.count(offTopic, "article") + " off-topic" + about + ": "
                     + Figures.grouped(offTopicDropped) + (skipped ? " left out" : " emptied")
                     + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
-                    + (offTopicDropped == 0 || !model.judgesSubject()
-                            ? ""
-                            : "; to keep them, use --keep-ids, --keep-articles-with or --any-topic"));
+                    + (avoidable ? "; to keep them, use --keep-ids, --keep-articles-with or --any-topic" : ""));
         }
         if (resumed > 0 && offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage > 0) {
             console.complain(

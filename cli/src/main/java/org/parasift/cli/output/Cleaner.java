@@ -26,10 +26,9 @@ public final class Cleaner {
     }
 
     public static String without(Article article, List<Span> spans) {
-        return ParagraphCuts.without(
-                article,
-                spans.stream()
-                        .map(span -> new ParagraphCuts.Span(span.paragraph(), span.start(), span.end()))
-                        .toList());
+        List<ParagraphCuts.Span> cuts = spans.stream()
+                .map(span -> new ParagraphCuts.Span(span.paragraph(), span.start(), span.end()))
+                .toList();
+        return ParagraphCuts.without(article, cuts);
     }
 }

@@ -22,16 +22,9 @@ public final class ComparisonText {
         table.add(row(comparison.f1Name(), comparison.f1(), comparison.units()));
         table.add(row("average precision", comparison.averagePrecision(), comparison.units()));
         ScoreTable.table(text, table);
-        text.append(String.format(
-                Locale.ROOT,
-                "\nonly %s is correct on %s, only %s on %s; McNemar's exact test: p %s"
-                        + " (assumes independent rows)\n\n",
-                one,
-                Figures.count(comparison.onlyA(), "row"),
-                other,
-                Figures.count(comparison.onlyB(), "row"),
-                chance(comparison.mcNemar())));
-        return text.toString();
+        return text + "\nonly " + one + " is correct on " + Figures.count(comparison.onlyA(), "row") + ", only " + other
+                + " on " + Figures.count(comparison.onlyB(), "row") + "; McNemar's exact test: p "
+                + chance(comparison.mcNemar()) + " (assumes independent rows)\n\n";
     }
 
     /** Omits the interval if there are too few units for the bootstrap. */

@@ -93,11 +93,8 @@ public final class OutputFiles implements AutoCloseable {
             throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
         if (!lines.get(1).equals(command)) {
-            throw new InputException(
-                    note.toString(),
-                    0,
-                    "left by a run with other inputs, options or model",
-                    "the same command, or omit --resume");
+            String found = "left by a run with other inputs, options or model";
+            throw new InputException(note.toString(), 0, found, "the same command, or omit --resume");
         }
         String[] counts = lines.get(2).split(" ", -1);
         records = Long.parseLong(counts[0]);
@@ -148,17 +145,15 @@ public final class OutputFiles implements AutoCloseable {
             }
             blockStart = accepted;
             endBlocks(false);
-            lineOpen = compressed.containsKey(0)
-                    && (outputs.get(0).accepted() == 0
-                            ? lineOpen
-                            : outputs.get(0).lineOpen());
+            RecordOutput first = outputs.get(0);
+            lineOpen = compressed.containsKey(0) && (first.accepted() == 0 ? lineOpen : first.lineOpen());
         }
         records = allRecords;
         failed = allFailed;
         for (int i = 0; i < lengths.length; i++) {
-            lengths[i] = compressed.containsKey(i)
-                    ? lengths[i]
-                    : base[i] + outputs.get(i).accepted();
+            if (!compressed.containsKey(i)) {
+                lengths[i] = base[i] + outputs.get(i).accepted();
+            }
         }
         if (resumable && System.nanoTime() - noted > EVERY) {
             flush();

@@ -79,10 +79,9 @@ public final class ProgressBar implements AutoCloseable {
     /** {@code 0:05}, {@code 12:34}, {@code 1:02:03}. */
     public static String clockTime(double seconds) {
         long whole = Math.round(seconds);
-        String end = String.format(Locale.ROOT, "%02d", whole % 60);
         return whole < 3600
-                ? whole / 60 + ":" + end
-                : whole / 3600 + ":" + String.format(Locale.ROOT, "%02d", whole / 60 % 60) + ":" + end;
+                ? String.format(Locale.ROOT, "%d:%02d", whole / 60, whole % 60)
+                : String.format(Locale.ROOT, "%d:%02d:%02d", whole / 3600, whole / 60 % 60, whole % 60);
     }
 
     @Override

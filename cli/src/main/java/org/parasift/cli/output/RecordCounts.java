@@ -51,7 +51,7 @@ public final class RecordCounts {
     /** Counts records that failed in an interrupted run, which reported the causes. */
     public void failedBefore(long count) {
         if (count > 0) {
-            failed.merge("in the interrupted run", count, Long::sum);
+            fail("in the interrupted run", count);
         }
     }
 

@@ -99,9 +99,7 @@ public final class ScoreTable {
         }
         rows.add(head);
         rows.add(row("this model", evaluation.scores()));
-        for (Map.Entry<String, Scores> rule : evaluation.baselines().entrySet()) {
-            rows.add(row(rule.getKey(), rule.getValue()));
-        }
+        evaluation.baselines().forEach((rule, scores) -> rows.add(row(rule, scores)));
         table(text, rows);
     }
 

@@ -13,7 +13,6 @@ public final class ShellWords {
     }
 
     private static String quoted(String word) {
-        boolean bare = !word.isEmpty() && word.matches("[A-Za-z0-9_@%+=:,./-]+");
-        return bare ? word : "'" + word.replace("'", "'\\''") + "'";
+        return word.matches("[A-Za-z0-9_@%+=:,./-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
     }
 }

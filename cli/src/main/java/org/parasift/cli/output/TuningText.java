@@ -34,12 +34,9 @@ public final class TuningText {
     /**
      * Formats the target, the metrics before and after tuning, and the guarantee.
      *
-     * @param corpus the labelled data
      * @param evaluation the model's scores before tuning
-     * @param tuning the selected thresholds
      * @param own whether the model's existing thresholds were kept
      * @param known whether the model was trained on the data
-     * @return lines of text
      */
     public static String of(Corpus corpus, Evaluation evaluation, Tuning tuning, boolean own, boolean known) {
         Decisions after = tuning.decisions();
@@ -72,11 +69,10 @@ public final class TuningText {
     }
 
     /**
-     * Formats what the data supports instead of the target.
+     * Formats what the data supports instead of the target, which may be nothing.
      *
      * @param best the result for the highest supported target, if there is one
      * @param byArticle whether the target is supported by article, though not by site
-     * @return lines of text, possibly none
      */
     public static String alternatives(Optional<Tuning> best, boolean byArticle) {
         return best.map(other -> "best      " + option(other.goal()) + " is supported: drop threshold "
@@ -90,19 +86,12 @@ public final class TuningText {
                         : "");
     }
 
-    /**
-     * Formats a target as it is written on the command line.
-     *
-     * @param goal the target
-     * @return the option and its value
-     */
+    /** Formats a target as it is written on the command line. */
     public static String option(Tuning.Goal goal) {
         if (goal instanceof Tuning.LeastCost cost) {
             return "--cost fp=" + plain(cost.fp()) + ",fn=" + plain(cost.fn());
         }
-        return goal instanceof Tuning.MinKept kept
-                ? "--min-kept " + plain(kept.share())
-                : "--min-precision " + plain(((Tuning.MinPrecision) goal).share());
+        return (goal instanceof Tuning.MinKept ? "--min-kept " : "--min-precision ") + plain(share(goal));
     }
 
     private static String target(Tuning.Goal goal) {
@@ -110,9 +99,12 @@ public final class TuningText {
             return "lowest cost: " + plain(cost.fp()) + " per on-topic row dropped, " + plain(cost.fn())
                     + " per spam row kept";
         }
-        return goal instanceof Tuning.MinKept kept
-                ? "on-topic recall of at least " + percent(kept.share())
-                : "spam precision of at least " + percent(((Tuning.MinPrecision) goal).share());
+        return (goal instanceof Tuning.MinKept ? "on-topic recall" : "spam precision") + " of at least "
+                + percent(share(goal));
+    }
+
+    private static double share(Tuning.Goal goal) {
+        return goal instanceof Tuning.MinKept kept ? kept.share() : ((Tuning.MinPrecision) goal).share();
     }
 
     private static List<String> column(DecisionPolicy policy, Decisions counts) {
@@ -143,9 +135,7 @@ public final class TuningText {
                     tuning.value(),
                     cost.fn() * rows.spam() / (rows.spam() + rows.rest()));
         }
-        double target = tuning.goal() instanceof Tuning.MinKept kept
-                ? kept.share()
-                : ((Tuning.MinPrecision) tuning.goal()).share();
+        double target = share(tuning.goal());
         return tuning.supported() && !known
                 ? "bound     " + tuning.boundedMetric() + " is at least " + percent(target) + " with 95% confidence"
                         + "\nestimate  the figures in the table, which count all rows together"

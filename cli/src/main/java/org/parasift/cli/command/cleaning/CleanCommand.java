@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
@@ -163,13 +164,10 @@ public final class CleanCommand extends ArticleCommand {
                     !skipOffTopic || rejects != null || removed != null,
                     first + ": -o would overwrite the input, and --skip-off-topic would lose records (add --rejects)");
         }
-        return new OverwriteGuard(
-                spec,
-                Set.of("--output", "--removed", "--rejects", "--report", "--out-dir"),
-                outputs,
-                inPlace,
-                (folder != null && Files.isDirectory(folder))
-                        || (rejects != null && rejects.file().isEmpty()));
+        Set<String> options = Set.of("--output", "--removed", "--rejects", "--report", "--out-dir");
+        boolean fillsFolder = (folder != null && Files.isDirectory(folder))
+                || (rejects != null && rejects.file().isEmpty());
+        return new OverwriteGuard(spec, options, outputs, inPlace, fillsFolder);
     }
 
     @Override
@@ -194,10 +192,9 @@ public final class CleanCommand extends ArticleCommand {
                 throw new NoModelException(cannotClean);
             }
         }
-        Supplier<String> how = () -> "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
+        write(() -> "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + (rejects == null ? "" : " rejects " + rejectsName);
-        write(how);
+                + (rejects == null ? "" : " rejects " + rejectsName));
         console.out().flush();
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
@@ -288,11 +285,8 @@ public final class CleanCommand extends ArticleCommand {
     private void scanColumns(CleanedRecords records) throws IOException {
         List<String> names = input.names();
         boolean table = records.isSequential() || (rejects != null && rejects.mayBeTable());
-        if (!table
-                || names.contains("-")
-                || !names.stream()
-                        .map(Path::of)
-                        .allMatch(path -> Files.isRegularFile(path) || Files.isDirectory(path))) {
+        Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
+        if (!table || names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {
             return;
         }
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));

@@ -91,6 +91,10 @@ final class DocumentRun {
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
     }
 
+    long records() {
+        return records;
+    }
+
     /** Estimates the memory and work that a record needs, in chars. */
     private static long size(Document document) {
         if (!(document instanceof Document.Text text)) {
@@ -138,22 +142,19 @@ final class DocumentRun {
 
     /** Turns a record that is rejected or exhausts the heap into a failed record. */
     private static <R> Done<R> done(Document document, Function<Document, R> work) {
+        String reason;
         try {
             return new Done<>(document, work.apply(document));
         } catch (InputException e) {
-            return failed(document, String.valueOf(e.getMessage()), work);
+            reason = String.valueOf(e.getMessage());
         } catch (OutOfMemoryError e) {
             // This record's memory is collectable by now, and the others may need less.
             int paragraphs = document instanceof Document.Text text
                     ? text.article().paragraphs().size()
                     : 0;
-            String reason = document.id() + ": out of memory with " + Figures.count(paragraphs, "paragraph")
+            reason = document.id() + ": out of memory with " + Figures.count(paragraphs, "paragraph")
                     + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
-            return failed(document, reason, work);
         }
-    }
-
-    private static <R> Done<R> failed(Document document, String reason, Function<Document, R> work) {
         Document failure = new Document.Failed(document.id(), reason);
         return new Done<>(failure, work.apply(failure));
     }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -100,18 +101,14 @@ public final class ExplainCommand extends BaseCommand {
     }
 
     private void explainAll(ParagraphClassifier classifier, RecordOutput out) throws IOException {
-        long[] count = {0};
-        exitCode = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile())
-                .run(
-                        document -> document instanceof Document.Text text
-                                ? explained(text, classifier)
-                                : document.id() + ": not explained\n\n",
-                        (document, text) -> {
-                            count[0]++;
-                            out.write(text);
-                        });
-        if (count[0] > MANY_RECORDS) {
-            console.complain("the input has " + Figures.grouped(count[0]) + " records; use --id to select one");
+
+        Function<Document, String> explain = document -> document instanceof Document.Text text
+                ? explained(text, classifier)
+                : document.id() + ": not explained\n\n";
+        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile());
+        exitCode = run.run(explain, (document, text) -> out.write(text));
+        if (run.records() > MANY_RECORDS) {
+            console.complain("the input has " + Figures.grouped(run.records()) + " records; use --id to select one");
         }
     }
 

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
@@ -16,7 +15,6 @@ import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.TrainedOn;
@@ -63,8 +61,8 @@ public final class CompareCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
-        ModelOption nameA = new ModelOption(Objects.requireNonNull(a));
-        ModelOption nameB = new ModelOption(Objects.requireNonNull(b));
+        ModelOption nameA = new ModelOption(a);
+        ModelOption nameB = new ModelOption(b);
         Model first = nameA.read(console);
         Model second = nameB.read(console);
         TreeSet<String> all = new TreeSet<>(first.labels());
@@ -72,7 +70,7 @@ public final class CompareCommand extends BaseCommand {
         List<String> labels = List.copyOf(all);
         Corpus corpus = columns.read(console, data).spelledLike(labels);
         if (corpus.counted().isEmpty()) {
-            throw new InputException(corpus.file(), 0, "no labelled row", "at least one; see --label-column");
+            throw corpus.invalid("no labelled row", "at least one; see --label-column");
         }
         corpus.requireLabels(first.labels(), nameA.shown(), OTHER_LABELS);
         corpus.requireLabels(second.labels(), nameB.shown(), OTHER_LABELS);

@@ -22,7 +22,6 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.output.TuningText;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SamplingUnits;
 import org.parasift.train.eval.Decisions;
 import org.parasift.train.eval.Evaluation;
@@ -137,8 +136,7 @@ public final class TuneCommand extends BaseCommand {
                     + " (thresholds require spam and one other label)");
         }
         Corpus corpus = columns.read(console, data).spelledLike(old.labels());
-        ParagraphClassifier classifier = ParagraphClassifier.of(old);
-        Evaluation.Judged judged = Evaluation.judged(classifier, corpus, Intervals.NONE);
+        Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
         Evaluation evaluation = judged.evaluation();
         List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());
         List<String> found = predictions.stream()
@@ -146,43 +144,33 @@ public final class TuneCommand extends BaseCommand {
                 .distinct()
                 .toList();
         if (found.size() < 2) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
+            throw corpus.invalid(
                     found.isEmpty() ? "no labelled rows" : "only " + String.join("", found) + " rows",
                     "rows of both labels that the model was not trained on");
         }
         List<String> files = TrainedOn.files(old, corpus);
         boolean known = evaluation.onTrainingData() || !files.isEmpty();
         if (known && !anyway) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
-                    "the model was trained on "
-                            + (files.isEmpty() ? "all of these articles" : String.join(", ", files)),
-                    "unseen articles; --anyway tunes on these without a guarantee");
+            String seen = files.isEmpty() ? "all of these articles" : String.join(", ", files);
+            throw corpus.invalid(
+                    "the model was trained on " + seen, "unseen articles; --anyway tunes on these without a guarantee");
         }
         SamplingUnits units = unit.of(corpus);
+        Tuning.Goal target = goal.goal();
         Function<Tuning.Goal, Tuning> fromData =
-                target -> Tuning.of(old.labels(), predictions, units, target, reviewed(old.policy()), 1);
-        Tuning chosen = fromData.apply(goal.goal());
-        Optional<Tuning> own = !chosen.supported() && !known && goal.goal() instanceof Tuning.MinKept kept
+                other -> Tuning.of(old.labels(), predictions, units, other, reviewed(old.policy()), 1);
+        Tuning chosen = fromData.apply(target);
+        Optional<Tuning> own = !chosen.supported() && !known && target instanceof Tuning.MinKept kept
                 ? Tuning.ofModel(old, predictions, units, kept, Optional.ofNullable(review))
                 : Optional.empty();
         Tuning tuning = recounted(own.orElse(chosen), old, predictions);
         Optional<Tuning> best = known || tuning.supported()
                 ? Optional.empty()
-                : Tuning.bestSupported(goal.goal(), fromData).map(other -> recounted(other, old, predictions));
+                : Tuning.bestSupported(target, fromData).map(other -> recounted(other, old, predictions));
         boolean byArticle = !known
                 && !tuning.supported()
                 && units.name().equals("site")
-                && Tuning.of(
-                                old.labels(),
-                                predictions,
-                                SamplingUnits.of(corpus, false),
-                                goal.goal(),
-                                Optional.empty(),
-                                1)
+                && Tuning.of(old.labels(), predictions, SamplingUnits.of(corpus, false), target, Optional.empty(), 1)
                         .supported();
         boolean promised = tuning.supported() && !known;
         boolean writable = promised || anyway || own.isPresent();

@@ -89,11 +89,8 @@ public final class AdaptCommand extends BaseCommand {
                 .map(RawArticle::article)
                 .toList();
         if (articles.size() < MIN_ARTICLES) {
-            throw new InputException(
-                    String.join(", ", unlabelled),
-                    0,
-                    Figures.count(articles.size(), "article"),
-                    MIN_ARTICLES + " or more");
+            String found = Figures.count(articles.size(), "article");
+            throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
         }
         Corpus labelled =
                 labels == null ? Corpus.EMPTY : columns.read(console, labels).spelledLike(old.labels());

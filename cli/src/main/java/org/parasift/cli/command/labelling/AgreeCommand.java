@@ -66,8 +66,7 @@ public final class AgreeCommand extends BaseCommand {
                 Example.byArticle(first.examples()).keySet(),
                 Example.byArticle(second.examples()).keySet());
         if (!apart || output == null) {
-            Agreement agreement = Agreement.of(first, second, seed);
-            console.out().write(text(agreement));
+            console.out().write(text(Agreement.of(first, second, seed)));
         }
         if (output != null) {
             merge(first, second.spelledLike(first.labels()), output);
@@ -86,10 +85,9 @@ public final class AgreeCommand extends BaseCommand {
             text.append("\ndisagreements\n");
         }
         for (Agreement.Pair pair : agreement.differing()) {
-            text.append(
-                    pair.first().article().id() + ", paragraph " + pair.first().paragraph() + ": A "
-                            + described(pair.first()) + ", B " + described(pair.second()) + "\n    "
-                            + pair.first().text() + "\n");
+            Example row = pair.first();
+            text.append(row.article().id() + ", paragraph " + row.paragraph() + ": A " + described(row) + ", B "
+                    + described(pair.second()) + "\n    " + row.text() + "\n");
         }
         return text.toString();
     }

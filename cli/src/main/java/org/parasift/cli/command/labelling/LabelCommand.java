@@ -131,19 +131,17 @@ public final class LabelCommand extends BaseCommand {
 
     /** Writes the model, overwriting only one that was trained from the same label file. */
     private void write(Model result, Path to, Path labels) throws IOException {
-        if (Files.exists(to)) {
-            String made = "data.sha256." + labels.getFileName();
-            boolean own;
-            try {
-                own = ModelFile.read(to).manifest().containsKey(made);
-            } catch (ModelFormatException e) {
-                own = false;
-            }
-            if (!own) {
-                throw new IOException(
-                        to + ": already exists and was not trained from " + labels + "; rename or delete it");
-            }
+        if (Files.exists(to) && !isTrainedFrom(to, labels)) {
+            throw new IOException(to + ": already exists and was not trained from " + labels + "; rename or delete it");
         }
         ModelOption.write(console, result, to);
+    }
+
+    private static boolean isTrainedFrom(Path model, Path labels) throws IOException {
+        try {
+            return ModelFile.read(model).manifest().containsKey("data.sha256." + labels.getFileName());
+        } catch (ModelFormatException e) {
+            return false;
+        }
     }
 }

@@ -62,11 +62,8 @@ public final class DataOptions extends ReadingOptions {
         Objects.requireNonNull(data, "picocli requires the parameter");
         Optional<Format> format = from();
         if (format.isPresent() && !LABELLED.contains(format.get())) {
-            throw new InputException(
-                    data.toString(),
-                    0,
-                    "--from " + format.get(),
-                    "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText");
+            String expected = "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText";
+            throw new InputException(data.toString(), 0, "--from " + format.get(), expected);
         }
         CorpusOptions options = new CorpusOptions(
                 columns(),

@@ -77,11 +77,11 @@ public final class OverwriteGuard {
         List<Output> outputs = new ArrayList<>();
         for (OptionSpec option : command.options()) {
             String name = option.shortestName();
-            Optional<Path> file = names.contains(option.longestName()) ? file(command, option) : Optional.empty();
-            if (file.isEmpty()) {
+            Path path =
+                    names.contains(option.longestName()) ? file(command, option).orElse(null) : null;
+            if (path == null) {
                 continue;
             }
-            Path path = file.get();
             boolean model = Stream.of(option.converters()).anyMatch(OptionValues.ModelPath.class::isInstance);
             outputs.add(new Output(name, path, model));
             outputs.add(new Output(name, Path.of(path + ".partial")));
@@ -156,14 +156,12 @@ public final class OverwriteGuard {
 
     /** Lists a folder of labelled data, except for models, metrics and reports that an earlier run wrote there. */
     private static List<Path> dataFiles(Path folder) throws IOException {
+        String top = ".*\\.(psm|partial|json|html)";
+        String nested = ".*(\\.psm|\\.partial|manifest\\.json|metrics\\.json)";
         Path root = folder.toRealPath();
         try (Stream<Path> files = Files.walk(root)) {
             return files.map(root::relativize)
-                    .filter(file -> !file.toString()
-                            .matches(
-                                    file.getNameCount() == 1
-                                            ? ".*\\.(psm|partial|json|html)"
-                                            : ".*(\\.psm|\\.partial|manifest\\.json|metrics\\.json)"))
+                    .filter(file -> !file.toString().matches(file.getNameCount() == 1 ? top : nested))
                     .map(folder::resolve)
                     .filter(Files::isRegularFile)
                     .toList();

@@ -9,7 +9,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.internal.write.Rescue;
@@ -81,12 +80,10 @@ public final class RescueOptions {
     public static void tellUnmatched(Rescue rescue, Console console, Collection<String> found) {
         Set<String> missing = rescue.unmatched(found);
         if (!missing.isEmpty()) {
+            List<String> shown =
+                    missing.stream().limit(MAX_SHOWN).map(InputException::quote).toList();
             console.complain("--keep-ids: " + Figures.count(missing.size(), "id") + " matched no record: "
-                    + missing.stream()
-                            .limit(MAX_SHOWN)
-                            .map(InputException::quote)
-                            .collect(Collectors.joining(", "))
-                    + (missing.size() > MAX_SHOWN ? ", …" : ""));
+                    + String.join(", ", shown) + (missing.size() > MAX_SHOWN ? ", …" : ""));
         }
     }
 }

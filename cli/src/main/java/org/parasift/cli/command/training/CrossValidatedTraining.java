@@ -22,18 +22,14 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
     /** Fine-tunes the {@code -m} model, which is the default for labelled articles. */
     FinishedRun fineTune(Console console, ModelOption base) throws IOException {
         Model model = base.readNews(console);
-        String name = base.isBuiltIn()
-                ? base.shown()
-                : String.valueOf(Path.of(base.shown()).getFileName());
+        String name = String.valueOf(Path.of(base.shown()).getFileName());
         FineTuneRun.Result run =
                 FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, Seeds.articles(console)), progress);
-        return new FinishedRun(
-                run.training(),
-                TrainingText.of(run, settings.data(), toFile),
-                run.selection().fineTuned()
-                        ? new FineTuner(model, settings.seed())::fit
-                        : learner(run.training(), settings),
-                Optional.of(run.selection()));
+        LearningCurve.Learner learner = run.selection().fineTuned()
+                ? new FineTuner(model, settings.seed())::fit
+                : learner(run.training(), settings);
+        String summary = TrainingText.of(run, settings.data(), toFile);
+        return new FinishedRun(run.training(), summary, learner, Optional.of(run.selection()));
     }
 
     /** Trains a linear model from scratch. */

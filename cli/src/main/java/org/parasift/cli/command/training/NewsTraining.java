@@ -37,9 +37,8 @@ record NewsTraining(Console console, long seed, Path output) {
         if (result.parts().size() == 1) {
             text.append("warning   too few sites to cross-validate by site; expect lower scores on unseen sites\n");
         }
-        console.describe(
-                text.append(ModelOption.writeAndDescribe(console, result.model(), output)),
-                OptionValues.isDash(output));
+        text.append(ModelOption.writeAndDescribe(console, result.model(), output));
+        console.describe(text, OptionValues.isDash(output));
     }
 
     /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */

@@ -20,7 +20,6 @@ import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
@@ -157,10 +156,10 @@ public final class TrainCommand extends BaseCommand {
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
         Optional<String> tuning = given(BASE_OPTIONS);
+        Optional<String> scratch = scratchOption();
         check(
-                tuning.isEmpty() || scratchOption().isEmpty(),
-                tuning.orElse("") + " applies to fine-tuning and cannot be combined with "
-                        + scratchOption().orElse(""));
+                tuning.isEmpty() || scratch.isEmpty(),
+                tuning.orElse("") + " applies to fine-tuning and cannot be combined with " + scratch.orElse(""));
         if (shipped != null || preset != null) {
             trainNews(new NewsTraining(console, seed, output("news.psm")));
             return;
@@ -266,9 +265,7 @@ public final class TrainCommand extends BaseCommand {
     private boolean fineTunes(Corpus corpus) {
         Optional<String> tuning = given(BASE_OPTIONS);
         if (tuning.isPresent() && !FineTuneRun.supports(corpus)) {
-            throw new InputException(
-                    corpus.file(),
-                    0,
+            throw corpus.invalid(
                     (corpus.plain() ? "single texts" : "articles") + " labelled " + String.join(", ", corpus.labels()),
                     "articles labelled on-topic and spam, which " + tuning.get() + " requires");
         }

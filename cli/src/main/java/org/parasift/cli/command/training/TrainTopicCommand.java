@@ -18,7 +18,6 @@ import org.parasift.features.VectorTable;
 import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.corpus.Corpus;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.io.FieldNames;
@@ -129,9 +128,7 @@ public final class TrainTopicCommand extends BaseCommand {
                 .filter(label -> topic == null
                         || !TopicExample.namesTopic(label)
                         || FieldNames.plain(label).equals(FieldNames.plain(name)))
-                .orElseThrow(() -> new InputException(
-                        corpus.file(),
-                        0,
+                .orElseThrow(() -> corpus.invalid(
                         "the labels " + String.join(", ", labels.subList(0, Math.min(20, labels.size())))
                                 + (labels.size() > 20 ? " and more" : ""),
                         "--topic with the one that marks on-topic articles"));
