@@ -22,7 +22,7 @@ final class ArticlesCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
-        NewsCorpus written = NewsCorpus.write(file, corpus.bytes(), corpus.seed());
+        NewsCorpus written = NewsCorpus.write(file, corpus.bytes(this), corpus.seed());
         terminal().printf(Locale.ROOT, "%,d articles, %,d paragraphs%n", written.articles(), written.paragraphs());
         return 0;
     }

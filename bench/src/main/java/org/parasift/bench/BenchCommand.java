@@ -113,7 +113,7 @@ final class BenchCommand extends BaseCommand {
             terminal().flush();
             return 0;
         }
-        comparison.requireFactorOfOne();
+        comparison.requireFactorOfOne(this);
         check(forks == null || forks >= 1, "--forks " + forks + ": expected at least 1");
         if (text != null && names.isEmpty()) {
             names.add("tokenizers");
@@ -163,7 +163,7 @@ final class BenchCommand extends BaseCommand {
             own.put(JmhResults.VARIANT, String.valueOf(text.getFileName()));
             variants.add(own);
         }
-        return profile.measure(includes, run, true, variants);
+        return profile.measure(includes, run, variants);
     }
 
     /** Reads the file once before any fork starts, so that a problem with it is reported immediately. */

@@ -6,15 +6,10 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.parasift.bench.report.Comparison;
 import org.parasift.bench.report.Report;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** The options that compare a report with an earlier one. */
 final class ComparisonOptions {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = "--against",
@@ -30,10 +25,8 @@ final class ComparisonOptions {
     private double factor = 1.2;
 
     /** Rejects a factor below 1, which would fail an equally fast run. */
-    void requireFactorOfOne() {
-        if (!(factor >= 1)) {
-            throw new ParameterException(spec.commandLine(), "--factor " + factor + ": expected at least 1");
-        }
+    void requireFactorOfOne(BaseCommand command) {
+        command.check(factor >= 1, "--factor " + factor + ": expected at least 1");
     }
 
     /** Reads the earlier report, if any. Call this before the run, which may overwrite it. */

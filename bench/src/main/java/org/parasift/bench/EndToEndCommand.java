@@ -115,7 +115,7 @@ final class EndToEndCommand extends BaseCommand {
 
     @Override
     public Integer call() throws IOException {
-        comparison.requireFactorOfOne();
+        comparison.requireFactorOfOne(this);
         check(
                 workload.megabytes > 0 && workload.runs > 0 && workload.trainings > 0 && layout.pieces > 0,
                 "--mb, --runs, --trainings and --pieces: expected at least 1");

@@ -12,11 +12,7 @@ public final class Main {
 
     /** Runs the program and exits. */
     public static void main(String[] args) {
-        System.exit(run(args));
-    }
-
-    static int run(String... args) {
-        return commandLine().execute(args);
+        System.exit(commandLine().execute(args));
     }
 
     static CommandLine commandLine() {

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Mode;
@@ -21,7 +20,6 @@ import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
-import org.openjdk.jmh.runner.options.VerboseMode;
 import org.parasift.bench.internal.GarbageCollector;
 import org.parasift.bench.report.BenchException;
 import org.parasift.bench.report.JmhResults;
@@ -63,25 +61,18 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
     }
 
     String text() {
-        return String.format(
-                Locale.ROOT,
-                "JMH throughput, %d fork%s, %d warm-up and %d measured iterations of %s s each, one thread",
-                forks,
-                forks == 1 ? "" : "s (interleaved)",
-                warmups,
-                iterations,
-                millis % 1000 == 0 ? Integer.toString(millis / 1000) : Double.toString(millis / 1000.0));
+        String seconds = millis % 1000 == 0 ? Integer.toString(millis / 1000) : Double.toString(millis / 1000.0);
+        return "JMH throughput, " + forks + (forks == 1 ? " fork, " : " forks (interleaved), ") + warmups
+                + " warm-up and " + iterations + " measured iterations of " + seconds + " s each, one thread";
     }
 
     /**
      * Runs benchmarks and returns their report.
      *
      * @param includes JMH include patterns
-     * @param talk whether JMH reports its iterations on standard output
      * @param variants sets of system properties, each of which runs every benchmark; empty values are omitted
      */
-    Report measure(List<String> includes, RunInfo run, boolean talk, List<Map<String, String>> variants)
-            throws IOException {
+    Report measure(List<String> includes, RunInfo run, List<Map<String, String>> variants) throws IOException {
         Path result = Files.createTempFile("parasift-bench", ".json");
         try {
             ChainedOptionsBuilder options = new OptionsBuilder()
@@ -94,7 +85,6 @@ record Profile(int forks, int warmups, int iterations, int millis, int bytes) {
                     .measurementTime(TimeValue.milliseconds(millis))
                     .threads(1)
                     .addProfiler(GCProfiler.class)
-                    .verbosity(talk ? VerboseMode.NORMAL : VerboseMode.SILENT)
                     .shouldFailOnError(true);
             includes.forEach(options::include);
             ResultFormatFactory.getInstance(ResultFormatType.JSON, result.toString())

@@ -57,14 +57,10 @@ final class QualityCommand extends ScoreCommand {
     ScoreReport measure() throws IOException {
         Path data = data();
         XGBoostLibrary.require();
-        QualityRun run = new QualityRun(
-                data,
-                labels.isEmpty() ? LabelFiles.in(Reports.root().resolve("labels")) : LabelFiles.of(labels),
-                Reports.root().resolve("seeds"),
-                quick ? QUICK_FOLDS : FOLDS,
-                THREADS,
-                seed,
-                Optional.ofNullable(models));
+        LabelFiles files = labels.isEmpty() ? LabelFiles.in(Reports.root().resolve("labels")) : LabelFiles.of(labels);
+        Path seeds = Reports.root().resolve("seeds");
+        int folds = quick ? QUICK_FOLDS : FOLDS;
+        QualityRun run = new QualityRun(data, files, seeds, folds, THREADS, seed, Optional.ofNullable(models));
         RecipeVariants recipe = RecipeVariants.of(seed, quick);
         conditions.put("Recipe", recipe.text());
         return run.run(recipe, ablation, this::say);

@@ -28,9 +28,8 @@ final class RenderCommand extends BaseCommand {
         if (Files.isDirectory(file)) {
             check(before == null, "--against requires a report, but " + file + " is a folder");
             int count = new Reports(file).renderAll();
-            terminal()
-                    .println("rendered " + count + (count == 1 ? " report: " : " reports: ")
-                            + file.resolve("index.html"));
+            String reports = count + (count == 1 ? " report" : " reports");
+            terminal().println("rendered " + reports + ": " + file.resolve("index.html"));
             return 0;
         }
         new Reports(file.toAbsolutePath().resolveSibling("")).render(file);

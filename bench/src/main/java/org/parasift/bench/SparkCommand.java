@@ -39,7 +39,7 @@ final class SparkCommand extends BaseCommand {
         Map<String, String> conditions = new LinkedHashMap<>();
         conditions.put("Measured", info.date() + ", commit " + info.commit() + ", " + info.jdk());
         conditions.put("Machine", info.cpu() + ", " + info.cores() + " cores, " + info.memory());
-        SparkRun run = new SparkRun(Reports.root().resolve("parasift"), programs, corpus.bytes(), corpus.seed());
+        SparkRun run = new SparkRun(Reports.root().resolve("parasift"), programs, corpus.bytes(this), corpus.seed());
         terminal().print(Reports.in(out, true).write(run.run(this::say), conditions));
         terminal().flush();
         return 0;

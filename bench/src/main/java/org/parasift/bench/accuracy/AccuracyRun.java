@@ -61,11 +61,8 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
         all.add(new TunedCompetitor.Parasift(launcher, quick ? "liblinear(loss=svm,cost=1)" : GRID, COMPACT));
         if (Programs.isInstalled("fasttext")) {
             all.add(new Peer("fastText, default", Competitor::fastText, TextForm.FASTTEXT, List.of("")));
-            all.add(new Peer(
-                    "fastText, tuned",
-                    Competitor::fastText,
-                    TextForm.FASTTEXT,
-                    quick ? FASTTEXT.subList(0, 1) : FASTTEXT));
+            List<String> grid = quick ? FASTTEXT.subList(0, 1) : FASTTEXT;
+            all.add(new Peer("fastText, tuned", Competitor::fastText, TextForm.FASTTEXT, grid));
         }
         if (Files.isRegularFile(jar)) {
             Function<List<String>, Competitor> tribuo = settings -> Competitor.tribuo(jar.toAbsolutePath(), settings);
@@ -105,27 +102,21 @@ public record AccuracyRun(Path data, List<String> sets, List<TunedCompetitor> co
                     Programs.delete(folder);
                 }
             }
-            tables.add(new Table(
-                    set,
-                    String.format(
-                            Locale.ROOT,
-                            "%,d training rows and %,d test rows.",
-                            texts.train().counted().size(),
-                            asked),
-                    "who | accuracy | points lost | CPU s | model MB | settings | chosen",
-                    rows));
+            int trained = texts.train().counted().size();
+            String text = String.format(Locale.ROOT, "%,d training rows and %,d test rows.", trained, asked);
+            tables.add(
+                    new Table(set, text, "who | accuracy | points lost | CPU s | model MB | settings | chosen", rows));
         }
         String input = "settings were selected on training rows only; baselines received the rows in random order";
         return new ScoreReport("accuracy", "Text classification accuracy", tables, hashes, input);
     }
 
     static List<Object> row(TunedCompetitor.Result result, TunedCompetitor.Result whole, int rows) {
+        double lost = 100.0 * (whole.right() - result.right()) / rows;
         return List.of(
                 result.who(),
                 TableValue.percent(Estimate.binomial(result.right(), rows)),
-                result.equals(whole)
-                        ? TableValue.formatted("")
-                        : TableValue.formatted("%.2f", 100.0 * (whole.right() - result.right()) / rows),
+                result.equals(whole) ? TableValue.formatted("") : TableValue.formatted("%.2f", lost),
                 TableValue.formatted("%.0f", result.cpuSeconds()),
                 TableValue.formatted("%.2f", result.modelBytes() / 1e6),
                 result.settings(),

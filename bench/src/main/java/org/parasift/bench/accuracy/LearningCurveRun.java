@@ -72,12 +72,8 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
                         "Training | Model | Spam F1 | Worst change | On-topic recall",
                         rows)
                 .withChart("Spam F1, higher is better", "Spam F1", "Model", "Training");
-        return new ScoreReport(
-                        "learning-curve",
-                        "Learning curve",
-                        List.of(table),
-                        unseen.hashes(),
-                        unseen.articles().size() + " articles, " + splits + " random splits")
+        String input = unseen.articles().size() + " articles, " + splits + " random splits";
+        return new ScoreReport("learning-curve", "Learning curve", List.of(table), unseen.hashes(), input)
                 .withFinding(
                         "Fine-tuning raises spam F1 on held-out sites from %.3f to %.3f.",
                         f1(base).getAverage(), f1(tuned).getAverage());
@@ -104,14 +100,13 @@ public record LearningCurveRun(Corpus corpus, List<Integer> sizes, int splits) {
 
     private static List<Decisions> score(List<Halves> halves, Function<Halves, Model> train) {
         return halves.parallelStream()
-                .map(half -> {
-                    Model model = train.apply(half);
-                    List<Prediction> predictions =
-                            Evaluation.predictions(ParagraphClassifier.of(model), model.labels(), half.test());
-                    return Decisions.of(model.labels(), predictions, model.policy())
-                            .orElseThrow();
-                })
+                .map(half -> decisions(train.apply(half), half.test()))
                 .toList();
+    }
+
+    private static Decisions decisions(Model model, List<Example> rows) {
+        List<Prediction> predictions = Evaluation.predictions(ParagraphClassifier.of(model), model.labels(), rows);
+        return Decisions.of(model.labels(), predictions, model.policy()).orElseThrow();
     }
 
     private static List<Object> row(String group, Object model, List<Decisions> scores, List<Decisions> base) {

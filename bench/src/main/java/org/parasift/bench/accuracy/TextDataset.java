@@ -23,11 +23,9 @@ record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
     /** Reads the files {@code NAME-train.csv} and {@code NAME-test.csv}. */
     static TextDataset read(Path folder, String name) throws IOException {
         Path trainFile = folder.resolve(name + "-train.csv");
-        return new TextDataset(
-                name,
-                trainFile,
-                CorpusReader.readCsv(trainFile, CsvColumns.USUAL).trainable(),
-                CorpusReader.readCsv(folder.resolve(name + "-test.csv"), CsvColumns.USUAL));
+        Corpus train = CorpusReader.readCsv(trainFile, CsvColumns.USUAL).trainable();
+        Corpus test = CorpusReader.readCsv(folder.resolve(name + "-test.csv"), CsvColumns.USUAL);
+        return new TextDataset(name, trainFile, train, test);
     }
 
     /** Returns the five folds that {@code parasift train} uses. */

@@ -54,26 +54,23 @@ sealed interface TunedCompetitor {
             ProcessRun run = ProcessRun.of(program.train().apply(inputs), folder.resolve("printed"));
             Path file = program.model(inputs);
             Model model = ModelFile.read(file);
+            List<Example> test = texts.test().counted();
             String settings = model.manifest().getOrDefault("trainer", "");
             List<Result> results = new ArrayList<>();
             results.add(new Result(
                     name(),
                     settings + "; " + model.manifest().getOrDefault("calibration", ""),
                     grid + " by cross-validation on the training rows",
-                    right(model, texts.test().counted()),
+                    right(model, test),
                     run.cpuSeconds(),
                     Files.size(file)));
             for (int features : compact) {
                 Path smallFile = folder.resolve("compact.psm");
                 Model small = model.compact(features);
                 ModelFile.write(small, smallFile);
+                String who = name() + " --compact " + features;
                 results.add(new Result(
-                        name() + " --compact " + features,
-                        "as above",
-                        "fixed",
-                        right(small, texts.test().counted()),
-                        run.cpuSeconds(),
-                        Files.size(smallFile)));
+                        who, "as above", "fixed", right(small, test), run.cpuSeconds(), Files.size(smallFile)));
             }
             return results;
         }
@@ -128,13 +125,14 @@ sealed interface TunedCompetitor {
                 for (String settings : grid) {
                     Answers answers = ask(settings, folder, split.train(0), split.test(0));
                     seconds += answers.cpuSeconds;
+                    double accuracy = (double) answers.right / split.test(0).size();
                     say.accept(String.format(
                             Locale.ROOT,
                             "%s: %s %s: validation accuracy %.4f",
                             texts.name(),
                             name,
                             settings,
-                            (double) answers.right / split.test(0).size()));
+                            accuracy));
                     if (answers.right > most) {
                         most = answers.right;
                         best = settings;
@@ -158,7 +156,7 @@ sealed interface TunedCompetitor {
             Inputs inputs = Inputs.write(folder, TextDataset.forTraining(train, form::of));
             Files.write(
                     inputs.texts(),
-                    asked.stream().map(row -> form.of(row.text())).toList());
+                    asked.stream().map(Example::text).map(form::of).toList());
             Path printed = folder.resolve("printed");
             double seconds = ProcessRun.of(set.train().apply(inputs), printed).cpuSeconds();
             ProcessRun.of(set.predict().apply(inputs), printed);

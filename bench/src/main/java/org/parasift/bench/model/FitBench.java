@@ -9,9 +9,7 @@ import org.parasift.bench.report.Label;
 import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.features.FeatureRecipe;
-import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.tribuo.util.tokens.Tokenizer;
@@ -30,7 +28,9 @@ public class FitBench {
     public String trainer = "logistic";
 
     private final List<LabelledText> texts = LabelledText.generatedUpTo(2_000_000);
-    private final List<Example> examples = examples(texts);
+    private final List<Example> examples = texts.stream()
+            .map(text -> Example.ofText("text", text.text(), text.label(), ""))
+            .toList();
     private final long bytes = LabelledText.utf8Bytes(texts);
 
     /** Trains with Parasift and returns the feature count. */
@@ -62,12 +62,5 @@ public class FitBench {
                 .train(texts, TribuoPipeline.trainer(TrainerSpec.parse(trainer)))
                 .getFeatureIDMap()
                 .size();
-    }
-
-    private static List<Example> examples(List<LabelledText> texts) {
-        return texts.stream()
-                .map(text ->
-                        new Example(Article.of("text", List.of(text.text())), 0, text.label(), "", Sure.YES, "", 1))
-                .toList();
     }
 }

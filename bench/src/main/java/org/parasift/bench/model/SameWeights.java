@@ -1,5 +1,6 @@
 package org.parasift.bench.model;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +36,6 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
         int features = trained.getFeatureIDMap().size();
         long[] key = new long[features];
         double[] weights = new double[features * labels.size()];
-        double[] bias = new double[labels.size()];
         for (VariableInfo feature : trained.getFeatureIDMap()) {
             int column = trained.getFeatureIDMap().getID(feature.getName());
             Long known = keys.get(feature.getName());
@@ -48,9 +48,8 @@ record SameWeights(TribuoPipeline tribuo, LinearSGDModel trained, Model ours) {
                 weights[column * id.length + l] = fitted.get(id[l], column);
             }
         }
-        for (int l = 0; l < id.length; l++) {
-            bias[l] = fitted.get(id[l], features);
-        }
+        double[] bias =
+                Arrays.stream(id).mapToDouble(row -> fitted.get(row, features)).toArray();
         return new SameWeights(tribuo, trained, Model.linear(recipe, labels, Link.SOFTMAX, bias, key, weights));
     }
 

@@ -144,7 +144,7 @@ public record Competitor(
     }
 
     /** Runs fastText with the default model, quantized as its manual recommends for limited memory. */
-    static Competitor quantizedFastText(List<String> settings) {
+    private static Competitor quantizedFastText() {
         String name = "fasttext-quantized";
         return fastText(name, ", quantized", ", 5 epochs, quantized", ".ftz", in -> {
             // Quantization retrains on the pruned vocabulary, so it needs the training rows too.
@@ -152,22 +152,17 @@ public record Competitor(
                     + " -qnorm -retrain -epoch 1 -cutoff 100000 -verbose 0 -thread " + CORES;
             return command(
                     List.of("sh", "-c", both, "sh", in.fastText().toString(), in.file(name)),
-                    supervised(in, name, settings));
+                    supervised(in, name, FASTTEXT_SETTINGS));
         });
     }
 
     private static Competitor fastText(
             String name, String variant, String trainVariant, String suffix, Function<Inputs, List<String>> train) {
         String model = name + suffix;
-        return new Competitor(
-                name,
-                "fasttext predict" + variant,
-                "fasttext supervised" + trainVariant,
-                false,
-                true,
-                model,
-                train,
-                in -> List.of("fasttext", "predict", in.file(model), in.texts.toString()));
+        Function<Inputs, List<String>> predict =
+                in -> List.of("fasttext", "predict", in.file(model), in.texts.toString());
+        String label = "fasttext predict" + variant;
+        return new Competitor(name, label, "fasttext supervised" + trainVariant, false, true, model, train, predict);
     }
 
     private static List<String> supervised(Inputs in, String output, List<String> settings) {
@@ -215,7 +210,7 @@ public record Competitor(
             all.add(fastText(FASTTEXT_SETTINGS));
             all.add(fastText("fasttext-default", ", unigrams only", List.of("-thread", CORES)));
             all.add(fastText("fasttext-small", ", small model", command(FASTTEXT_SETTINGS, FASTTEXT_SMALL)));
-            all.add(quantizedFastText(FASTTEXT_SETTINGS));
+            all.add(quantizedFastText());
         }
         Path jar = Path.of(System.getProperty("java.class.path")).toAbsolutePath();
         if (jar.toString().toLowerCase(Locale.ROOT).endsWith(".jar") && Files.isRegularFile(jar)) {

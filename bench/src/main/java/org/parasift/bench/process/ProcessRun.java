@@ -1,6 +1,7 @@
 package org.parasift.bench.process;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -69,8 +70,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
     }
 
     private static String lastLines(Path file) throws IOException {
-        String text = Files.readString(file, java.nio.charset.StandardCharsets.ISO_8859_1)
-                .strip();
+        String text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         return text.length() > 500 ? "…" + text.substring(text.length() - 500) : text;
     }
 }

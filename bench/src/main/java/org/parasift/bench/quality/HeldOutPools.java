@@ -29,13 +29,10 @@ record HeldOutPools(SplicingPool labelled, SplicingPool unlabelled) {
                 .map(RawArticle::title)
                 .filter(title -> !title.isEmpty())
                 .toList();
+        List<SplicingArticle> alike = unlabelled(folds.raw(fold), ArticleSubject.GEOPOLITICS, data);
+        List<SplicingArticle> unlike = unlabelled(folds.raw(fold), ArticleSubject.OTHER, data);
         return new HeldOutPools(
-                new SplicingPool(hosts, hosts, others, headlines),
-                new SplicingPool(
-                        hosts,
-                        unlabelled(folds.raw(fold), ArticleSubject.GEOPOLITICS, data),
-                        unlabelled(folds.raw(fold), ArticleSubject.OTHER, data),
-                        headlines));
+                new SplicingPool(hosts, hosts, others, headlines), new SplicingPool(hosts, alike, unlike, headlines));
     }
 
     /** Lists a set's articles; only paragraphs that are certainly on-topic count as their own prose. */

@@ -12,7 +12,6 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.LabelTable;
-import org.parasift.train.eval.Prediction;
 import org.parasift.train.news.LabelFiles;
 
 /**
@@ -64,11 +63,5 @@ public record LabelledSets(Map<String, String> of, List<String> names) {
 
     List<Example> rows(String set, List<Example> all) {
         return all.stream().filter(row -> has(set, row)).toList();
-    }
-
-    List<Prediction> only(String set, List<Prediction> predictions) {
-        return predictions.stream()
-                .filter(prediction -> has(set, prediction.example()))
-                .toList();
     }
 }

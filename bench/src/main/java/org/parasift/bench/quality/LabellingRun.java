@@ -10,7 +10,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -27,7 +26,6 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.news.LabelFiles;
@@ -107,8 +105,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
                 .filter(size -> 2 * size <= articles.articles().size())
                 .toList();
         if (sizes.size() < 2) {
-            throw new InputException(
-                    articles.file(), 0, articles.articles().size() + " articles", 2 * SIZES.get(1) + " or more");
+            throw articles.invalid(articles.articles().size() + " articles", 2 * SIZES.get(1) + " or more");
         }
         Model model = unseen.anySubject();
         List<Split> done = new ArrayList<>();
@@ -116,19 +113,16 @@ public record LabellingRun(Path folder, int splits, int draws) {
             done.add(split(model, articles, sizes, split));
             progress.accept("split " + split + " of " + splits);
         }
-        return new ScoreReport(
-                "labelling",
-                "What chosen articles teach",
-                List.of(curve(sizes, done), ends(done)),
-                articles.hashes(),
-                articles.articles().size() + " articles, " + splits + " random splits, " + draws
-                        + " random draws per split");
+        String input = articles.articles().size() + " articles, " + splits + " random splits, " + draws
+                + " random draws per split";
+        List<Table> tables = List.of(curve(sizes, done), ends(done));
+        return new ScoreReport("labelling", "What chosen articles teach", tables, articles.hashes(), input);
     }
 
     private Split split(Model model, Corpus all, List<Integer> sizes, int number) {
         int[] cluster = Clusters.of(all.articles(), false);
-        List<Integer> clusters =
-                new ArrayList<>(new TreeSet<>(Arrays.stream(cluster).boxed().toList()));
+        List<Integer> clusters = new ArrayList<>(
+                Arrays.stream(cluster).distinct().sorted().boxed().toList());
         Collections.shuffle(clusters, new Random(number));
         Set<Integer> tested = new HashSet<>(clusters.subList(0, clusters.size() / TEST_SHARE));
         List<Article> pool = new ArrayList<>();
@@ -176,13 +170,9 @@ public record LabellingRun(Path folder, int splits, int draws) {
         return new Split(none, Figures.of(adapter.adapted(only(all, pool), SEED), rows), chosen, random, stop, stopped);
     }
 
-    private static Set<String> ids(List<Article> articles) {
-        return articles.stream().map(Article::id).collect(Collectors.toSet());
-    }
-
     private static Corpus only(Corpus all, List<Article> articles) {
-        Set<String> others = new HashSet<>(ids(all.articles()));
-        others.removeAll(ids(articles));
+        Set<String> others = all.articles().stream().map(Article::id).collect(Collectors.toCollection(HashSet::new));
+        articles.forEach(article -> others.remove(article.id()));
         return all.without(others);
     }
 
@@ -213,12 +203,9 @@ public record LabellingRun(Path folder, int splits, int draws) {
                     last ? "" : twice.averagePrecision,
                     last ? "" : won + " of " + splits.size()));
         }
-        return new Table(
-                "Chosen or at random",
-                "",
-                "labelled articles | F1, chosen | F1, random | F1, twice as many random | precision, chosen"
-                        + " | precision, random | precision, twice as many random | goal reached",
-                rows);
+        String head = "labelled articles | F1, chosen | F1, random | F1, twice as many random | precision, chosen"
+                + " | precision, random | precision, twice as many random | goal reached";
+        return new Table("Chosen or at random", "", head, rows);
     }
 
     private static Table ends(List<Split> splits) {
@@ -228,10 +215,7 @@ public record LabellingRun(Path folder, int splits, int draws) {
             String stop = split.stop < 0 ? "never" : Integer.toString(split.stop);
             rows.add(List.of(s + 1, split.none.f1, stop, split.stopped.f1, split.all.f1));
         }
-        return new Table(
-                "When to stop",
-                "",
-                "division | F1 before | stop after | F1 there | F1 with all articles labelled",
-                rows);
+        String head = "division | F1 before | stop after | F1 there | F1 with all articles labelled";
+        return new Table("When to stop", "", head, rows);
     }
 }

@@ -26,56 +26,7 @@ enum TestSplices {
             "B",
             "all kinds at once in each article; one to three paragraphs of prose from articles-other and one from another"
                     + " site's article of articles-dev at any place, three to eight held-out headlines behind the end, the"
-                    + " title first and again") {
-        @Override
-        List<Example> make(HeldOutPools pools, long seed) {
-            List<Example> rows = new ArrayList<>();
-            SplicingPool pool = pools.labelled();
-            for (SplicingArticle host : pool.hosts()) {
-                SplittableRandom random = random(host.id(), seed);
-                Draft draft = new Draft(host);
-                prose(draft, host, pool.others(), 12, 1 + random.nextInt(3), UNRELATED, random);
-                prose(draft, host, pool.alike(), 15, 1, GEOPOLITICAL, random);
-                List<String> tail = new ArrayList<>();
-                for (int i = 3 + random.nextInt(6); i > 0 && !pool.titles().isEmpty(); i--) {
-                    tail.add(pick(pool.titles(), random));
-                }
-                draft.insert(draft.size(), TAIL, tail);
-                if (lacksTitle(host)) {
-                    draft.insert(0, TITLE, List.of(host.title()));
-                    int at = pick(List.of(1, 2, draft.size()), random);
-                    draft.insert(Math.min(at, draft.size()), REPEATED, List.of(host.title()));
-                }
-                rows.addAll(draft.rows("B-" + host.id(), host.site()));
-            }
-            return rows;
-        }
-
-        private static void prose(
-                Draft draft,
-                SplicingArticle host,
-                List<SplicingArticle> from,
-                int words,
-                int count,
-                String kind,
-                SplittableRandom random) {
-            List<SplicingArticle> donors = from.stream()
-                    .filter(donor ->
-                            areUnrelated(donor, host) && donor.prose(words).size() >= 3)
-                    .toList();
-            if (donors.isEmpty()) {
-                return;
-            }
-            SplicingArticle donor = pick(donors, random);
-            List<Integer> prose = donor.prose(words);
-            int first = pick(prose, random);
-            List<String> block = prose.stream()
-                    .filter(place -> place >= first && place < first + count)
-                    .map(donor.paragraphs()::get)
-                    .toList();
-            draft.insert(1 + random.nextInt(draft.size()), kind, block);
-        }
-    },
+                    + " title first and again"),
 
     /**
      * One kind an article: the beginning of another story inside the body, prose from the middle of an article on
@@ -86,87 +37,7 @@ enum TestSplices {
             "one kind an article; the first one to four paragraphs of an unlabelled article on another topic, or one or"
                     + " two from the middle of one on geopolitics, inside the body; a decorated list of three to seven titles"
                     + " of unlabelled articles behind the end; the title first and again anywhere, as it is, in capitals or"
-                    + " with the site’s name") {
-        @Override
-        List<Example> make(HeldOutPools pools, long seed) {
-            List<Example> rows = new ArrayList<>();
-            SplicingPool pool = pools.unlabelled();
-            for (SplicingArticle host : pool.hosts()) {
-                for (String kind : KINDS) {
-                    SplittableRandom random = random(host.id() + " " + kind, seed);
-                    Draft draft = new Draft(host);
-                    if (put(draft, host, kind, pool, random)) {
-                        String id = "C-" + kind.replace(' ', '-') + "-" + host.id();
-                        rows.addAll(draft.rows(id, host.site()));
-                    }
-                }
-            }
-            return rows;
-        }
-
-        private static boolean put(
-                Draft draft, SplicingArticle host, String kind, SplicingPool pool, SplittableRandom random) {
-            return switch (kind) {
-                case UNRELATED -> prose(draft, host, kind, pool.others(), random);
-                case GEOPOLITICAL -> prose(draft, host, kind, pool.alike(), random);
-                case TAIL -> tail(draft, host, pool, random);
-                default -> repeat(draft, host, random);
-            };
-        }
-
-        /** Not before the second paragraph, and not behind the last. */
-        private static boolean prose(
-                Draft draft, SplicingArticle host, String kind, List<SplicingArticle> from, SplittableRandom random) {
-            List<SplicingArticle> donors = from.stream()
-                    .filter(donor ->
-                            areUnrelated(donor, host) && donor.prose(12).size() >= 4)
-                    .toList();
-            if (donors.isEmpty() || draft.size() < 3) {
-                return false;
-            }
-            SplicingArticle donor = pick(donors, random);
-            List<Integer> prose = donor.prose(12);
-            boolean beginning = kind.equals(UNRELATED);
-            int count = beginning ? pick(List.of(1, 2, 3, 4), random) : pick(List.of(1, 2), random);
-            int first = beginning ? 0 : 1 + random.nextInt(prose.size() - count);
-            List<String> block = prose.subList(first, first + count).stream()
-                    .map(donor.paragraphs()::get)
-                    .toList();
-            draft.insert(2 + random.nextInt(draft.size() - 2), kind, block);
-            return true;
-        }
-
-        private static boolean tail(Draft draft, SplicingArticle host, SplicingPool pool, SplittableRandom random) {
-            List<SplicingArticle> others = pool.alike().stream()
-                    .filter(story -> areUnrelated(story, host) && !story.title().isEmpty())
-                    .toList();
-            if (others.isEmpty()) {
-                return false;
-            }
-            String decoration = pick(DECORATIONS, random);
-            List<String> tail = new ArrayList<>();
-            if (random.nextInt(3) == 0) {
-                tail.add(pick(HEADS, random));
-            }
-            for (int i = 3 + random.nextInt(5); i > 0; i--) {
-                tail.add(decoration.replace("%s", pick(others, random).title()));
-            }
-            draft.insert(draft.size(), TAIL, tail);
-            return true;
-        }
-
-        private static boolean repeat(Draft draft, SplicingArticle host, SplittableRandom random) {
-            if (!lacksTitle(host)) {
-                return false;
-            }
-            draft.insert(0, TITLE, List.of(host.title()));
-            String again = pick(
-                    List.of(host.title(), host.title().toUpperCase(Locale.ROOT), host.title() + " | " + host.site()),
-                    random);
-            draft.insert(1 + random.nextInt(draft.size()), REPEATED, List.of(again));
-            return true;
-        }
-    };
+                    + " with the site’s name");
 
     private static final List<String> DECORATIONS = List.of("%s", "» %s", "%s (video)", "%s — 3 hours ago");
     private static final List<String> HEADS =
@@ -201,15 +72,137 @@ enum TestSplices {
     }
 
     /** The rows of all articles that it makes of a fold's pools, host by host; those that do not count among them. */
-    abstract List<Example> make(HeldOutPools pools, long seed);
+    List<Example> make(HeldOutPools pools, long seed) {
+        return this == LAYERED ? layered(pools.labelled(), seed) : single(pools.unlabelled(), seed);
+    }
+
+    private static List<Example> layered(SplicingPool pool, long seed) {
+        List<Example> rows = new ArrayList<>();
+        for (SplicingArticle host : pool.hosts()) {
+            SplittableRandom random = random(host.id(), seed);
+            Draft draft = new Draft(host);
+            proseAnywhere(draft, host, pool.others(), 12, 1 + random.nextInt(3), UNRELATED, random);
+            proseAnywhere(draft, host, pool.alike(), 15, 1, GEOPOLITICAL, random);
+            List<String> tail = new ArrayList<>();
+            for (int i = 3 + random.nextInt(6); i > 0 && !pool.titles().isEmpty(); i--) {
+                tail.add(pick(pool.titles(), random));
+            }
+            draft.insert(draft.size(), TAIL, tail);
+            if (lacksTitle(host)) {
+                draft.insert(0, TITLE, List.of(host.title()));
+                int at = pick(List.of(1, 2, draft.size()), random);
+                draft.insert(Math.min(at, draft.size()), REPEATED, List.of(host.title()));
+            }
+            rows.addAll(draft.rows("B-" + host.id(), host.site()));
+        }
+        return rows;
+    }
+
+    private static void proseAnywhere(
+            Draft draft,
+            SplicingArticle host,
+            List<SplicingArticle> from,
+            int words,
+            int count,
+            String kind,
+            SplittableRandom random) {
+        List<SplicingArticle> donors = from.stream()
+                .filter(donor -> areUnrelated(donor, host) && donor.prose(words).size() >= 3)
+                .toList();
+        if (donors.isEmpty()) {
+            return;
+        }
+        SplicingArticle donor = pick(donors, random);
+        List<Integer> prose = donor.prose(words);
+        int first = pick(prose, random);
+        List<String> block = prose.stream()
+                .filter(place -> place >= first && place < first + count)
+                .map(donor.paragraphs()::get)
+                .toList();
+        draft.insert(1 + random.nextInt(draft.size()), kind, block);
+    }
+
+    private static List<Example> single(SplicingPool pool, long seed) {
+        List<Example> rows = new ArrayList<>();
+        for (SplicingArticle host : pool.hosts()) {
+            for (String kind : KINDS) {
+                SplittableRandom random = random(host.id() + " " + kind, seed);
+                Draft draft = new Draft(host);
+                boolean inserted =
+                        switch (kind) {
+                            case UNRELATED -> proseInside(draft, host, kind, pool.others(), random);
+                            case GEOPOLITICAL -> proseInside(draft, host, kind, pool.alike(), random);
+                            case TAIL -> tail(draft, host, pool, random);
+                            default -> repeat(draft, host, random);
+                        };
+                if (inserted) {
+                    String id = "C-" + kind.replace(' ', '-') + "-" + host.id();
+                    rows.addAll(draft.rows(id, host.site()));
+                }
+            }
+        }
+        return rows;
+    }
+
+    /** Not before the second paragraph, and not behind the last. */
+    private static boolean proseInside(
+            Draft draft, SplicingArticle host, String kind, List<SplicingArticle> from, SplittableRandom random) {
+        List<SplicingArticle> donors = from.stream()
+                .filter(donor -> areUnrelated(donor, host) && donor.prose(12).size() >= 4)
+                .toList();
+        if (donors.isEmpty() || draft.size() < 3) {
+            return false;
+        }
+        SplicingArticle donor = pick(donors, random);
+        List<Integer> prose = donor.prose(12);
+        boolean beginning = kind.equals(UNRELATED);
+        int count = beginning ? pick(List.of(1, 2, 3, 4), random) : pick(List.of(1, 2), random);
+        int first = beginning ? 0 : 1 + random.nextInt(prose.size() - count);
+        List<String> block = prose.subList(first, first + count).stream()
+                .map(donor.paragraphs()::get)
+                .toList();
+        draft.insert(2 + random.nextInt(draft.size() - 2), kind, block);
+        return true;
+    }
+
+    private static boolean tail(Draft draft, SplicingArticle host, SplicingPool pool, SplittableRandom random) {
+        List<SplicingArticle> others = pool.alike().stream()
+                .filter(story -> areUnrelated(story, host) && !story.title().isEmpty())
+                .toList();
+        if (others.isEmpty()) {
+            return false;
+        }
+        String decoration = pick(DECORATIONS, random);
+        List<String> tail = new ArrayList<>();
+        if (random.nextInt(3) == 0) {
+            tail.add(pick(HEADS, random));
+        }
+        for (int i = 3 + random.nextInt(5); i > 0; i--) {
+            tail.add(decoration.replace("%s", pick(others, random).title()));
+        }
+        draft.insert(draft.size(), TAIL, tail);
+        return true;
+    }
+
+    private static boolean repeat(Draft draft, SplicingArticle host, SplittableRandom random) {
+        if (!lacksTitle(host)) {
+            return false;
+        }
+        draft.insert(0, TITLE, List.of(host.title()));
+        String again = pick(
+                List.of(host.title(), host.title().toUpperCase(Locale.ROOT), host.title() + " | " + host.site()),
+                random);
+        draft.insert(1 + random.nextInt(draft.size()), REPEATED, List.of(again));
+        return true;
+    }
 
     /** A random source of an article's own, so that one more host changes no other's places. */
-    static SplittableRandom random(String article, long seed) {
+    private static SplittableRandom random(String article, long seed) {
         return new SplittableRandom(seed ^ Tokenizer.hash(article));
     }
 
     /** One of several; they are not empty. */
-    static <T> T pick(List<T> from, SplittableRandom random) {
+    private static <T> T pick(List<T> from, SplittableRandom random) {
         return from.get(random.nextInt(from.size()));
     }
 
@@ -219,7 +212,7 @@ enum TestSplices {
     }
 
     /** Whether an article's title is known and does not stand in it already. */
-    static boolean lacksTitle(SplicingArticle article) {
+    private static boolean lacksTitle(SplicingArticle article) {
         String title = article.title();
         return !title.isEmpty() && article.paragraphs().stream().noneMatch(title::equalsIgnoreCase);
     }

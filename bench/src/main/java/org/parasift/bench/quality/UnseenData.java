@@ -37,13 +37,10 @@ record UnseenData(ParagraphClassifier classifier, long seed) {
             int dropped = spam - missed;
             int kept = rest - (wrong.size() - missed);
             String who = builtIn ? "built-in" : "trained in this run";
-            rows.add(List.of(
-                    who,
-                    kept + " of " + rest,
-                    dropped + " of " + spam,
-                    wrong.stream()
-                            .map(row -> row.article().id() + " " + row.paragraph() + " " + row.kind())
-                            .collect(Collectors.joining("; "))));
+            String errors = wrong.stream()
+                    .map(row -> row.article().id() + " " + row.paragraph() + " " + row.kind())
+                    .collect(Collectors.joining("; "));
+            rows.add(List.of(who, kept + " of " + rest, dropped + " of " + spam, errors));
         }
         return new Table(
                 "Seeds",

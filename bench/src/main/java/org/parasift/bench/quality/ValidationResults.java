@@ -34,7 +34,10 @@ record ValidationResults(CrossValidation heldOut, NewsDecisions decisions, Label
     Map<String, List<Prediction>> bySet() {
         List<Prediction> all = predictions();
         Map<String, List<Prediction>> bySet = new LinkedHashMap<>();
-        sets.names().forEach(set -> bySet.put(set, sets.only(set, all)));
+        sets.names()
+                .forEach(set -> bySet.put(
+                        set,
+                        all.stream().filter(row -> sets.has(set, row.example())).toList()));
         return bySet;
     }
 

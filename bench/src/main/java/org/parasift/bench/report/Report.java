@@ -39,10 +39,8 @@ public record Report(RunInfo run, List<Measurement> measurements, JsonNode raw) 
     }
 
     static BenchException notAReport(Path file, String reason, Exception cause) {
-        return new BenchException(
-                file + ": not a report of parasift bench ("
-                        + reason.lines().findFirst().orElse("") + ")",
-                cause);
+        String first = reason.lines().findFirst().orElse("");
+        return new BenchException(file + ": not a report of parasift bench (" + first + ")", cause);
     }
 
     /** Writes the report; the same report gives the same bytes. */

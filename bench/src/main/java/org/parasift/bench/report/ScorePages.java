@@ -47,14 +47,9 @@ final class ScorePages {
                         stored.cell(row, "model MB")));
                 settings.add(List.of(name, stored.cell(row, "settings"), stored.cell(row, "chosen")));
                 double error = 100 * (1 - right.value());
-                bars.add(new BarChart.Bar(
-                        "",
-                        who,
-                        error,
-                        100 * (1 - right.high()),
-                        100 * (1 - right.low()),
-                        format("%.2f", error),
-                        ours));
+                double low = 100 * (1 - right.high());
+                double high = 100 * (1 - right.low());
+                bars.add(new BarChart.Bar("", who, error, low, high, format("%.2f", error), ours));
             }
             Optional<BarChart.Bar> ours =
                     bars.stream().filter(BarChart.Bar::highlighted).findFirst();
@@ -77,18 +72,16 @@ final class ScorePages {
     }
 
     private static String accuracyFinding(String set, BarChart.Bar ours, List<BarChart.Bar> bestFirst) {
-        return format("%.2f%% on %s", 100 - ours.value(), set)
-                + bestFirst.stream()
-                        .filter(bar -> !bar.highlighted())
-                        .findFirst()
-                        .map(best -> format(
-                                ", compared with %.2f%% for the best baseline (%s)%s",
-                                100 - best.value(),
-                                best.label(),
-                                best.low() <= ours.high() && ours.low() <= best.high()
-                                        ? ", and their 95% intervals overlap"
-                                        : ""))
-                        .orElse("");
+        String finding = format("%.2f%% on %s", 100 - ours.value(), set);
+        for (BarChart.Bar best : bestFirst) {
+            if (!best.highlighted()) {
+                boolean overlap = best.low() <= ours.high() && ours.low() <= best.high();
+                return finding
+                        + format(", compared with %.2f%% for the best baseline (%s)", 100 - best.value(), best.label())
+                        + (overlap ? ", and their 95% intervals overlap" : "");
+            }
+        }
+        return finding;
     }
 
     private static ScoreReport labelling(ScoreReport report) {

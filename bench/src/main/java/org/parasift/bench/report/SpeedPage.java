@@ -15,16 +15,11 @@ import org.parasift.train.report.internal.BarChart;
 /** Lays out a speed {@link Report} with one section for each benchmark. The first section gives the finding. */
 public final class SpeedPage {
     private static final Map<String, String> TITLES = Map.of(
-            "Tokenizers",
-            "Tokenizer speed",
-            "BuiltIn",
-            "Built-in model speed",
-            "Pages",
-            "HTML extraction speed",
-            "Score",
-            "Linear model speed",
-            "EndToEnd",
-            "End-to-end speed");
+            "Tokenizers", "Tokenizer speed",
+            "BuiltIn", "Built-in model speed",
+            "Pages", "HTML extraction speed",
+            "Score", "Linear model speed",
+            "EndToEnd", "End-to-end speed");
 
     /** The stored name of the accuracy column. */
     private static final String ACCURACY = "right";
@@ -41,9 +36,8 @@ public final class SpeedPage {
                 section -> rank(report.run(), section.get(0).get(0))));
         List<Table> tables = new ArrayList<>();
         for (List<List<Measurement>> section : sections) {
-            String name = section.size() == 1
-                    ? section.get(0).get(0).group()
-                    : benchmark(section.get(0).get(0));
+            Measurement first = section.get(0).get(0);
+            String name = section.size() == 1 ? first.group() : benchmark(first);
             tables.add(table(section, (tables.isEmpty() ? "" : finding(section) + " ") + "Benchmark: `" + name + "`."));
         }
         boolean programs = report.measurements().stream().allMatch(SpeedPage::isProgram);
@@ -51,13 +45,9 @@ public final class SpeedPage {
                         ? "Bars show the median of whole processes, including start-up. Error bars span the slowest to the fastest run."
                         : "Bars show the mean. Error bars are JMH's 99.9% confidence intervals, or the range of fewer than six samples.")
                 + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
-        return new ReportPage(
-                title(report.run(), sections.isEmpty() ? List.of() : sections.get(0)),
-                text,
-                conditions(report.run()),
-                tables,
-                sections.isEmpty() ? "" : finding(sections.get(0)),
-                "");
+        List<List<Measurement>> lead = sections.isEmpty() ? List.of() : sections.get(0);
+        String finding = lead.isEmpty() ? "" : finding(lead);
+        return new ReportPage(title(report.run(), lead), text, conditions(report.run()), tables, finding, "");
     }
 
     /** Names the page after its first benchmark, its input file and the JDK. */
@@ -65,10 +55,8 @@ public final class SpeedPage {
         String name = first.isEmpty() ? "" : benchmark(first.get(0).get(0));
         String input = "";
         if (name.equals("EndToEnd")) {
-            input = " on "
-                    + (run.title().contains(", ")
-                            ? run.title().split(", ", 2)[1].replace("-train.csv", "")
-                            : "generated text");
+            String[] parts = run.title().split(", ", 2);
+            input = " on " + (parts.length > 1 ? parts[1].replace("-train.csv", "") : "generated text");
         } else if (name.equals("Tokenizers") && (first.size() > 1 || run.input().contains("generat"))) {
             input = " on " + variant(first.get(first.size() - 1).get(0));
         }
@@ -105,11 +93,8 @@ public final class SpeedPage {
         String name = ours.label().matches("(?i)parasift[^,]*") ? ours.label() : "“" + ours.label() + "”";
         String sentence = name.replaceFirst("^parasift.*", "`$0`") + " runs at " + Numbers.list(speeds);
         if (ratios.getCount() == 0) {
-            boolean counted = section.size() == 1 && ours.itemsPerSecond() > 0;
-            return sentence
-                    + (counted
-                            ? ", or " + Numbers.rate(ours.itemsPerSecond()) + " " + ours.items() + " per second."
-                            : ".");
+            String rate = ", or " + Numbers.rate(ours.itemsPerSecond()) + " " + ours.items() + " per second";
+            return sentence + (section.size() == 1 && ours.itemsPerSecond() > 0 ? rate : "") + ".";
         }
         List<String> baselines = section.stream()
                 .flatMap(group -> fastestBaseline(group).stream())

@@ -54,9 +54,7 @@ final class MarkovText {
         StringBuilder text = new StringBuilder();
         String piece = pick(openings, random);
         for (int n = 0; !piece.isEmpty() && n < MAX_PARAGRAPH; n++) {
-            if (n > 0) {
-                text.append(joint);
-            }
+            text.append(n > 0 ? joint : "");
             boolean invent = piece.length() >= MIN_INVENTED && isAllLetters(piece) && random.nextInt(4) == 0;
             if (invent && !joint.isEmpty()) {
                 invent(piece, random, text);
