@@ -211,38 +211,22 @@ public final class Documents implements Iterator<Document>, Closeable {
         }
     }
 
-    /**
-     * Counts the malformed byte sequences that were replaced with U+FFFD.
-     *
-     * @return the count for all finished files
-     */
+    /** {@return the number of malformed byte sequences that were replaced with U+FFFD in all finished files} */
     public long replaced() {
         return replaced;
     }
 
-    /**
-     * Returns the warnings, including those about skipped records.
-     *
-     * @return the warnings for all finished files
-     */
+    /** {@return the warnings for all finished files, including those about skipped records} */
     public Notices notices() {
         return notices;
     }
 
-    /**
-     * Returns the text after the last record of a JSON file or table, such as blank lines.
-     *
-     * @return the trailing text of the last finished file
-     */
+    /** {@return the text after the last record of the last finished JSON file or table, such as blank lines} */
     public String blank() {
         return blank;
     }
 
-    /**
-     * Returns the header of the last finished file, even if it had no rows.
-     *
-     * @return the header, or empty if the file was not a table
-     */
+    /** {@return the header of the last finished file, even if it had no rows, or empty if it was not a table} */
     public Optional<TableRow.Header> header() {
         return header;
     }
@@ -262,11 +246,7 @@ public final class Documents implements Iterator<Document>, Closeable {
         return share.isReady();
     }
 
-    /**
-     * Returns the reading progress.
-     *
-     * @return the fraction of all bytes read so far, or a negative number if the total is unknown
-     */
+    /** {@return the fraction of all bytes read so far, or a negative number if the total is unknown} */
     public double share() {
         return share.share();
     }

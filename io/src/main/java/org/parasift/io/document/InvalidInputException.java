@@ -40,20 +40,12 @@ public final class InvalidInputException extends RuntimeException {
         return new InvalidInputException(file, problem);
     }
 
-    /**
-     * Returns the file that could not be read.
-     *
-     * @return its name as the caller gave it
-     */
+    /** {@return the name of the file that could not be read, as the caller gave it} */
     public String file() {
         return file;
     }
 
-    /**
-     * Returns the cause.
-     *
-     * @return the line number and the description, without the file name
-     */
+    /** {@return the cause: the line number and the description, without the file name} */
     public MalformedDataException problem() {
         return problem;
     }

@@ -31,20 +31,12 @@ public enum Layout {
         return blocks == paragraphs.size() ? BLANK_LINES : blocks == 1 ? BARE_NEWLINES : BOTH;
     }
 
-    /**
-     * Describes this layout for messages.
-     *
-     * @return a phrase such as {@code blank lines}
-     */
+    /** {@return a phrase for messages, such as {@code blank lines}} */
     public String words() {
         return this == BOTH ? "blank lines and bare newlines" : field().replace('-', ' ');
     }
 
-    /**
-     * Names this layout for machine-readable output.
-     *
-     * @return a value such as {@code blank-lines}
-     */
+    /** {@return a name for machine-readable output, such as {@code blank-lines}} */
     public String field() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

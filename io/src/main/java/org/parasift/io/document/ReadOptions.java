@@ -60,11 +60,7 @@ public final class ReadOptions implements Serializable {
         this.values = values;
     }
 
-    /**
-     * Returns the format of every file; by default it is detected from content and name.
-     *
-     * @return the format, or empty to detect it
-     */
+    /** {@return the format of every file, or by default empty, to detect it from content and name} */
     public Optional<Format> format() {
         return Optional.ofNullable(values.format);
     }
@@ -199,11 +195,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.largestRecord = largestRecord);
     }
 
-    /**
-     * Returns the maximum decompression ratio; 200 by default.
-     *
-     * @return the ratio of decompressed to compressed size
-     */
+    /** {@return the maximum ratio of decompressed to compressed size; 200 by default} */
     public int largestRatio() {
         return values.largestRatio;
     }
@@ -233,11 +225,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.wholeRecords = wholeRecords);
     }
 
-    /**
-     * Returns the charset of the input; by default it is detected.
-     *
-     * @return the charset, or empty to detect it
-     */
+    /** {@return the charset of the input, or by default empty, to detect it} */
     public Optional<Charset> encoding() {
         return Optional.ofNullable(values.encoding).map(Charset::forName);
     }
@@ -267,11 +255,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.columns = columns);
     }
 
-    /**
-     * Returns the number of the first line, when the input is part of a larger file.
-     *
-     * @return the line number, counted from 1
-     */
+    /** {@return the number of the first line, counted from 1, when the input is part of a larger file} */
     public long firstLine() {
         return values.firstLine;
     }
@@ -286,11 +270,7 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.firstLine = firstLine);
     }
 
-    /**
-     * Returns whether a table row or JSON object without text is an article without paragraphs, rather than a failed record.
-     *
-     * @return true if so
-     */
+    /** {@return whether a row or JSON object without text is an article without paragraphs, not a failed record} */
     public boolean emptyRows() {
         return values.emptyRows;
     }

@@ -75,9 +75,8 @@ public final class ArticleRows {
         }
 
         /**
-         * Returns the rows.
+         * Returns one record per paragraph, in order.
          *
-         * @return one record per paragraph, in order
          * @throws MalformedDataException if a row is invalid, missing or duplicated
          */
         public List<DataRecord> records() {

@@ -39,35 +39,17 @@ public final class AtomicFile implements AutoCloseable {
         void writeTo(OutputStream out) throws IOException;
     }
 
-    /**
-     * Replaces a file, creating its folder if necessary.
-     *
-     * @param file the file
-     * @param text the content, written as UTF-8
-     * @throws IOException if writing fails
-     */
+    /** Replaces a file with a text in UTF-8, creating its folder if necessary. */
     public static void write(Path file, String text) throws IOException {
         write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    /**
-     * Replaces a file, creating its folder if necessary.
-     *
-     * @param file the file
-     * @param content writes the content
-     * @throws IOException if writing fails
-     */
+    /** Replaces a file, creating its folder if necessary. */
     public static void write(Path file, Content content) throws IOException {
         write(file, content, false);
     }
 
-    /**
-     * Replaces a file and forces it to disk, so that it survives a power failure.
-     *
-     * @param file the file
-     * @param content writes the content
-     * @throws IOException if writing fails
-     */
+    /** Replaces a file and forces it to disk, so that it survives a power failure. */
     public static void writeToDisk(Path file, Content content) throws IOException {
         write(file, content, true);
         Path folder = file.toRealPath().getParent();
@@ -103,11 +85,8 @@ public final class AtomicFile implements AutoCloseable {
     }
 
     /**
-     * Opens a file for new content.
+     * Opens a file for new content, which follows the first {@code keep} bytes of an interrupted run.
      *
-     * @param file the file
-     * @param keep the number of bytes to keep from an interrupted run
-     * @return the open file
      * @throws IOException if it cannot be opened or another run is writing it
      */
     public static AtomicFile open(Path file, long keep) throws IOException {
@@ -129,13 +108,7 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Follows symbolic links.
-     *
-     * @param file the path
-     * @return the file that would be written, which need not exist
-     * @throws IOException if the links form a loop or cannot be read
-     */
+    /** Follows symbolic links to the file that would be written, which need not exist. Throws if they form a loop. */
     public static Path linked(Path file) throws IOException {
         Path target = file;
         for (int links = 0; Files.isSymbolicLink(target); links++) {
@@ -162,13 +135,7 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Opens and locks a file, creating it if necessary.
-     *
-     * @param file the file
-     * @return a channel that holds the lock until it is closed
-     * @throws IOException if it cannot be opened or another run holds the lock
-     */
+    /** Opens or creates a file and locks it until the channel is closed. Throws if another run holds the lock. */
     public static FileChannel lock(Path file) throws IOException {
         while (true) {
             FileChannel channel = FileChannel.open(
@@ -188,12 +155,7 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /**
-     * Checks for a pipe or a device such as {@code /dev/null}.
-     *
-     * @param file the path
-     * @return true if it exists and is neither a regular file nor a folder
-     */
+    /** Returns whether a path exists and is neither a regular file nor a folder, like a pipe or {@code /dev/null}. */
     public static boolean isDevice(Path file) {
         return Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
     }
@@ -221,22 +183,14 @@ public final class AtomicFile implements AutoCloseable {
         return lineOpen;
     }
 
-    /**
-     * Forces the content to disk. Some systems report a full disk only then.
-     *
-     * @throws IOException if writing fails
-     */
+    /** Forces the content to disk. Some systems report a full disk only then. */
     public void sync() throws IOException {
         if (!partial.equals(file)) {
             channel.force(true);
         }
     }
 
-    /**
-     * Replaces the file with the new content.
-     *
-     * @throws IOException if it cannot be replaced
-     */
+    /** Replaces the file with the new content. */
     public void complete() throws IOException {
         if (partial.equals(file)) {
             channel.close();

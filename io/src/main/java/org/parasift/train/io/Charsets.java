@@ -27,11 +27,8 @@ public final class Charsets {
     }
 
     /**
-     * Looks up the charset declared in a {@code meta} element. UTF-16 means UTF-8 there, because the element was
-     * readable as ASCII.
-     *
-     * @param label the declared name
-     * @return the charset, or empty if it is unknown or unavailable
+     * Like {@link #ofLabel}, for the charset declared in a {@code meta} element. UTF-16 means UTF-8 there, because the
+     * element was readable as ASCII.
      */
     public static Optional<Charset> ofMeta(String label) {
         return label.strip().equalsIgnoreCase("x-user-defined")

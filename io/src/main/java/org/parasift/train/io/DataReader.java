@@ -33,19 +33,16 @@ public abstract class DataReader implements Closeable {
     }
 
     /**
-     * Reads the next record.
+     * Returns the next record, or null at the end.
      *
-     * @return the record, or null at the end
-     * @throws IOException if reading fails
      * @throws MalformedDataException if the rest of the file cannot be read
      */
     public abstract @Nullable DataRecord next() throws IOException;
 
     /**
-     * Makes the reader stop looking ahead when the writer of a pipe is waiting for an answer.
+     * Makes this reader stop looking ahead when the writer of a pipe is waiting for an answer.
      *
      * @param isStalled waits briefly for more input, and returns true if none came
-     * @return this reader
      */
     public DataReader interactive(BooleanSupplier isStalled) {
         this.stalled = isStalled;

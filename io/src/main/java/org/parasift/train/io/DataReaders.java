@@ -61,14 +61,10 @@ public final class DataReaders {
     }
 
     /**
-     * Detects the format of a stream and opens it. If labels are requested, fastText files and Label Studio exports are recognized
-     * too.
+     * Detects the format of a decompressed stream and opens it. If labels are requested, fastText files and Label
+     * Studio exports are recognized too.
      *
-     * @param in the decompressed stream
-     * @param options how to read the records
      * @param json whether the stream is JSON, or empty to detect it
-     * @return a reader
-     * @throws IOException if reading fails
      * @throws MalformedDataException if a table has no header, or the format has no records
      */
     public static DataReader open(InputStream in, RecordOptions options, Optional<Boolean> json) throws IOException {

@@ -77,15 +77,7 @@ public final class Decompression {
         }
     }
 
-    /**
-     * Decompresses a file, repeatedly if necessary.
-     *
-     * @param raw the bytes of the file
-     * @param name the file name
-     * @param largestRatio the maximum decompression ratio
-     * @return the content
-     * @throws IOException if reading fails or the compression is unsupported
-     */
+    /** Decompresses a file, repeatedly if necessary. Throws {@link IOException} if its compression is unsupported. */
     public static InputStream open(InputStream raw, String name, int largestRatio) throws IOException {
         CountedInput packed = new CountedInput(raw);
         LookAhead in = new LookAhead(new BufferedInputStream(packed, 1 << 16), HEAD, true);
@@ -101,13 +93,8 @@ public final class Decompression {
     }
 
     /**
-     * Decompresses an HTTP body. The bytes take precedence over the header, which is often wrong in crawls.
-     *
-     * @param body the bytes
-     * @param codings the {@code Content-Encoding} header
-     * @param largestRatio the maximum decompression ratio
-     * @return the content
-     * @throws IOException if the body is damaged
+     * Decompresses an HTTP body. The bytes take precedence over {@code codings}, the {@code Content-Encoding} header,
+     * which is often wrong in crawls. Throws {@link IOException} if the body is damaged.
      */
     public static InputStream openBody(byte[] body, String codings, int largestRatio) throws IOException {
         CountedInput packed = new CountedInput(new ByteArrayInputStream(body));

@@ -133,10 +133,8 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
     }
 
     /**
-     * Locates the requested fields.
+     * Returns the index among the column names of each requested field that is present.
      *
-     * @param among the column names
-     * @return the column index of each field that is present
      * @throws MalformedDataException if a required field is missing or a field is ambiguous
      */
     public Map<Field, Integer> findNeeded(List<String> among) {

@@ -64,14 +64,7 @@ public record JsonObject(
         return object.toString();
     }
 
-    /**
-     * Adds a field.
-     *
-     * @param newText a replacement for the text, or empty to keep it
-     * @param field the name of the new field
-     * @param value its value as JSON
-     * @return the object on one line
-     */
+    /** Returns the object on one line, with an added field whose value is JSON, and with the new text if given. */
     public String with(Optional<String> newText, String field, String value) {
         // An empty text keeps its original form, which may be null.
         String object = newText.filter(other -> !(other.isEmpty() && text.isEmpty()))

@@ -29,12 +29,11 @@ public final class Site {
     private Site() {}
 
     /**
-     * Determines the site.
+     * Returns the site, or an empty string if it is unknown.
      *
      * @param members the record's values by field name
      * @param id the record's id, which is its URL in a crawl
      * @param folder the folder where it was found, with a slash after each name
-     * @return the site, or an empty string if it is unknown
      */
     public static String of(Map<String, String> members, String id, String folder) {
         Map<String, String> known = new HashMap<>();

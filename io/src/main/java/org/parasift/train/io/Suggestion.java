@@ -19,12 +19,8 @@ public final class Suggestion {
     private Suggestion() {}
 
     /**
-     * Finds the closest name. One letter in three may be wrong, not counting a file suffix; a unique prefix also
-     * matches.
-     *
-     * @param typed the mistyped name
-     * @param known the valid names
-     * @return the closest one, or empty if none is close
+     * Finds the closest known name, or none if none is close. One letter in three may be wrong, not counting a file
+     * suffix; a unique prefix also matches.
      */
     public static Optional<String> of(String typed, Iterable<String> known) {
         String lower = typed.toLowerCase(Locale.ROOT);

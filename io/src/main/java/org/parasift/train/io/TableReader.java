@@ -40,14 +40,7 @@ public final class TableReader extends DataReader {
     private final RowSampler sampler;
     private boolean begun;
 
-    /**
-     * Reads up to the header.
-     *
-     * @param in the decompressed bytes
-     * @param options column names and limits
-     * @throws IOException if reading fails
-     * @throws MalformedDataException if no header names a text column
-     */
+    /** Reads decompressed bytes up to the header. Throws {@link MalformedDataException} if it names no text column. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
         this(new ByteWindow(EncodedInput.open(in, options.encoding())), options);
     }

@@ -69,13 +69,9 @@ public final class TextDecoder {
     }
 
     /**
-     * Decodes a range of bytes.
+     * Decodes the bytes from {@code from} to {@code to}, exclusive.
      *
-     * @param bytes the buffer
-     * @param from the start index
-     * @param to the end index, exclusive
      * @param offset the position of the range in its file, for messages
-     * @return the text
      * @throws MalformedDataException if the bytes are not text and the decoder is strict; lines count from the start of
      *     the range
      */
