@@ -164,14 +164,12 @@ public final class Documents implements Iterator<Document>, Closeable {
             return next instanceof Document.Text text && !source.folder().isEmpty()
                     ? new Document.Text(text.id(), text.article(), text.origin().in(source.folder()))
                     : next;
-        } catch (InvalidInputException e) {
+        } catch (InvalidInputException | IOException e) {
             return failed(e);
         } catch (MalformedDataException e) {
             return failed(InvalidInputException.in(InputFiles.shown(source.name()), e));
         } catch (UncheckedIOException e) {
             return failed(Objects.requireNonNull(e.getCause()));
-        } catch (IOException e) {
-            return failed(e);
         }
     }
 
@@ -183,7 +181,6 @@ public final class Documents implements Iterator<Document>, Closeable {
             finish();
         } catch (IOException e) {
             // The file has already been reported as failed.
-            reader = null;
         }
         return new Document.Failed(InputFiles.id(source.name()), reason);
     }

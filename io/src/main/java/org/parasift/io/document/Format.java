@@ -56,9 +56,8 @@ public enum Format {
     }
 
     /**
-     * Checks whether files of this format are read from an input folder.
-     *
-     * @return false for CSV, TSV and Excel files, which usually hold labels and must be passed by name
+     * {@return whether files of this format are read from an input folder} CSV, TSV and Excel files usually hold labels
+     * and must be passed by name.
      */
     public boolean inFolders() {
         return inFolders;

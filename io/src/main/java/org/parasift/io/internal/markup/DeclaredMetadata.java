@@ -120,7 +120,7 @@ final class DeclaredMetadata {
     PageMetadata metadata() {
         JsonNode article = article();
         return new PageMetadata(
-                first(text(article.path("headline")), tag("og:title", "twitter:title", "dc.title", "<title>")),
+                first(headline(), tag("og:title", "twitter:title", "dc.title", "<title>")),
                 first(
                         authors(article.path("author")),
                         authors("article:author", "author", "dc.creator", "dcterms.creator", "citation_author"),
@@ -147,7 +147,7 @@ final class DeclaredMetadata {
 
     /** Returns every declared form of the title. */
     List<String> titles() {
-        return Stream.of(text(article().path("headline")), tag("og:title"), tag("<title>"))
+        return Stream.of(headline(), tag("og:title"), tag("<title>"))
                 .filter(title -> !title.isEmpty())
                 .toList();
     }
@@ -233,14 +233,11 @@ final class DeclaredMetadata {
     }
 
     private String authors(JsonNode value) {
-        List<String> names = new ArrayList<>();
-        for (JsonNode author : value.isArray() ? value : List.of(value)) {
-            names.add(first(
-                    text(author),
-                    text(author.path("name")),
-                    namesById.getOrDefault(author.path("@id").asText(), "")));
-        }
-        return joinNames(names.stream());
+        Stream<JsonNode> authors = value.isArray() ? value.valueStream() : Stream.of(value);
+        return joinNames(authors.map(author -> first(
+                text(author),
+                text(author.path("name")),
+                namesById.getOrDefault(author.path("@id").asText(), ""))));
     }
 
     private String authors(String... keys) {

@@ -149,7 +149,7 @@ public final class LineBatches implements Closeable {
     /** Skips an oversized line that fills the buffer, and keeps what follows it. */
     private Batch withoutLine(InputStream open) throws IOException {
         line++;
-        int end = 0;
+        int end;
         do {
             held = open.readNBytes(buffer, 0, buffer.length);
             end = 0;

@@ -57,11 +57,8 @@ public final class LineCursor {
     /** Returns the trimmed line. Throws {@link InvalidInputException} if it is too large, blank or not text. */
     public String text() {
         if (end - start > batch.largest()) {
-            throw new InvalidInputException(
-                    batch.name(),
-                    line,
-                    "a record of more than " + batch.largest() + " bytes",
-                    "less; see --largest-record");
+            String found = "a record of more than " + batch.largest() + " bytes";
+            throw new InvalidInputException(batch.name(), line, found, "less; see --largest-record");
         }
         String decoded;
         if (plain) {

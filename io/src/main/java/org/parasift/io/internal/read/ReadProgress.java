@@ -39,7 +39,7 @@ public final class ReadProgress {
 
     /** Returns whether an input is a pipe or device and an idle action is set. */
     public boolean mayBlock(String name) {
-        return watched && (name.equals(InputFiles.STANDARD_INPUT) || !new File(name).isFile());
+        return watched && !isFile(name);
     }
 
     /** Sets the action to run before a read that may block. */
@@ -67,14 +67,11 @@ public final class ReadProgress {
 
     /** The total size in bytes, or -1 if any input's size is unknown. */
     private long size() {
-        long size = 0;
-        for (String name : names) {
-            File file = new File(name);
-            if (name.equals(InputFiles.STANDARD_INPUT) || !file.isFile()) {
-                return -1;
-            }
-            size += file.length();
-        }
-        return size;
+        boolean known = names.stream().allMatch(ReadProgress::isFile);
+        return known ? names.stream().map(File::new).mapToLong(File::length).sum() : -1;
+    }
+
+    private static boolean isFile(String name) {
+        return !name.equals(InputFiles.STANDARD_INPUT) && new File(name).isFile();
     }
 }

@@ -105,12 +105,8 @@ final class WarcDocuments extends DocumentReader {
         }
         String origin = record.field("WARC-Segment-Origin-ID");
         String page = origin.isEmpty() ? record.field("WARC-Record-ID") : origin;
-        Segments segments = open.get(page);
-        if (segments == null) {
-            segments = new Segments(record, new ByteArrayOutputStream());
-            open.put(page, segments);
-            held += segments.size();
-        }
+        held += open.containsKey(page) ? 0 : record.size();
+        Segments segments = open.computeIfAbsent(page, key -> new Segments(record, new ByteArrayOutputStream()));
         if (segments.block.size() + (long) record.block().length <= options.largestRecord()) {
             segments.block.writeBytes(record.block());
             held += record.block().length;

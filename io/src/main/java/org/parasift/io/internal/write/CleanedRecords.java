@@ -6,7 +6,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
@@ -17,10 +16,8 @@ import org.parasift.train.io.TableRow;
 
 /** Formats the cleaned records of one output, and their lines in the log of removed text. */
 public final class CleanedRecords {
-    private final OutputFormat format;
+    private final Options options;
     private final boolean json;
-    private final boolean logged;
-    private final boolean skipOffTopic;
     private final @Nullable CleanedTable table;
 
     /** The output for one record, and its log line if one was requested. */
@@ -43,15 +40,13 @@ public final class CleanedRecords {
     }
 
     public CleanedRecords(Options options) {
-        this.format = options.format();
-        this.json = format == OutputFormat.JSONL || format == OutputFormat.JSON;
-        this.logged = options.logged();
-        this.skipOffTopic = options.skipOffTopic();
-        this.table = CleanedTable.of(format, options.results(), options.csvSafe());
+        this.options = options;
+        this.json = options.format == OutputFormat.JSONL || options.format == OutputFormat.JSON;
+        this.table = CleanedTable.of(options.format, options.results, options.csvSafe);
     }
 
     private boolean omits(CleanedArticle result) {
-        return skipOffTopic && result.isDroppedAsOffTopic();
+        return options.skipOffTopic && result.isDroppedAsOffTopic();
     }
 
     /** Returns whether records must be formatted in order on one thread, because the first one defines the header. */
@@ -65,14 +60,14 @@ public final class CleanedRecords {
             return rows(table, text, result, file);
         }
         if (omits(result)) {
-            return new Entry("", logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
+            return new Entry("", options.logged ? RemovedRecord.omitted(text, result.removed(), file, json) : "");
         }
         String rest = result.text();
         boolean lineEnded = json || text.origin().format() == Format.TEXT || rest.isEmpty() || rest.endsWith("\n");
         String plain = (text.origin().byteOrderMark() ? "\uFEFF" : "") + rest + (lineEnded ? "" : "\n");
         return new Entry(
                 json ? JsonRecords.cleaned(text, rest, result) : plain,
-                logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
+                options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
     }
 
     /** Formats a record that could not be read. Table rows are passed through. */
@@ -80,14 +75,15 @@ public final class CleanedRecords {
         if (table == null) {
             return new Entry(
                     json ? JsonRecords.failed(failure.id(), failure.reason()) : "",
-                    logged ? RemovedRecord.failed(failure, json) : "");
+                    options.logged ? RemovedRecord.failed(failure, json) : "");
         }
         StringBuilder out = new StringBuilder(table.begin(failure, failure.rows()));
         for (TableRow row : failure.rows()) {
             out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
         }
         return new Entry(
-                out.toString(), logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
+                out.toString(),
+                options.logged ? RemovedRecord.failure(failure, true).put("written", out.length()) + "\n" : "");
     }
 
     /** Reserves table columns for the fields of a record that will be formatted later. */
@@ -121,7 +117,7 @@ public final class CleanedRecords {
         String log = text.isEmpty()
                 ? RemovedRecord.blank(trailing)
                 : new JsonWriter().put("before", trailing).put("written", text.length()) + "\n";
-        return new Entry(text, logged && format != OutputFormat.TEXT ? log : "");
+        return new Entry(text, options.logged && options.format != OutputFormat.TEXT ? log : "");
     }
 
     private Entry rows(CleanedTable into, Document.Text text, CleanedArticle result, String file) {
@@ -138,7 +134,7 @@ public final class CleanedRecords {
             String line = omits(result) ? "" : into.line(rows.get(i), cell, result, where);
             out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
         }
-        if (!logged) {
+        if (!options.logged) {
             return new Entry(out.toString(), "");
         }
         String encoding = text.origin().encoding();
@@ -151,9 +147,7 @@ public final class CleanedRecords {
         boolean converted =
                 !text.origin().rows().isEmpty() && rows.get(0).source().isEmpty();
         byte[] source = converted
-                ? rows.stream()
-                        .map(row -> into.plainLine(row, where))
-                        .collect(Collectors.joining("", head.isEmpty() ? "" : into.plainHeader(), ""))
+                ? ((head.isEmpty() ? "" : into.plainHeader()) + into.plainLines(rows, where))
                         .getBytes(StandardCharsets.UTF_8)
                 : RemovedRecord.source(text);
         int start = head.length() + into.textOffset(rows.get(0));

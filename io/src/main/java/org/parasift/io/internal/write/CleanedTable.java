@@ -148,9 +148,10 @@ final class CleanedTable {
         return target.byteOrderMark() + join(target.names()) + target.lineEnd();
     }
 
-    /** Formats a row with its original values only. */
-    String plainLine(TableRow row, String where) {
-        return join(cells(row, where)) + Objects.requireNonNull(header).lineEnd();
+    /** Formats rows with their original values only. */
+    String plainLines(List<TableRow> rows, String where) {
+        String lineEnd = Objects.requireNonNull(header).lineEnd();
+        return rows.stream().map(row -> join(cells(row, where)) + lineEnd).collect(Collectors.joining());
     }
 
     /** Formats a row, replacing its text unless {@code text} is null. The result is null for an unreadable record. */
@@ -174,11 +175,6 @@ final class CleanedTable {
                 result.topic().map(topic -> topic.status().field()).orElse(""),
                 probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "",
                 Integer.toString(result.removedCount()));
-    }
-
-    private List<String> cells(TableRow row, String where) {
-        TableRow.Header target = Objects.requireNonNull(header);
-        return row.header().names().equals(target.names()) ? new ArrayList<>(row.cells()) : aligned(row, target, where);
     }
 
     private String format(List<String> cells, List<String> results) {
@@ -213,7 +209,12 @@ final class CleanedTable {
         return separator;
     }
 
-    private List<String> aligned(TableRow row, TableRow.Header target, String where) {
+    /** Returns a row's values in the order of this table's columns. */
+    private List<String> cells(TableRow row, String where) {
+        TableRow.Header target = Objects.requireNonNull(header);
+        if (row.header().names().equals(target.names())) {
+            return new ArrayList<>(row.cells());
+        }
         Map<String, String> values = new LinkedHashMap<>();
         List<String> own = row.header().keys();
         for (int i = 0; i < own.size(); i++) {

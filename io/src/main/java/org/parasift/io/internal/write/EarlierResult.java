@@ -53,22 +53,16 @@ record EarlierResult(int start, int end, boolean foreign) {
 
     /** Returns the object without an earlier result. Its line breaks still refer to the complete line. */
     static JsonObject removeFrom(JsonObject json) {
-        return in(json).map(found -> {
-                    String renamed = found.foreign ? MEMBER + ".1" : "";
-                    int shift = found.start < json.start() ? found.end - found.start - renamed.length() : 0;
-                    String line = json.line().substring(0, found.start)
-                            + renamed
-                            + json.line().substring(found.end);
-                    return new JsonObject(
-                            line,
-                            json.id(),
-                            json.text(),
-                            json.start() - shift,
-                            json.end() - shift,
-                            json.before(),
-                            json.lineEnd(),
-                            json.breaks());
-                })
-                .orElse(json);
+        return in(json).map(found -> found.cutFrom(json)).orElse(json);
+    }
+
+    private JsonObject cutFrom(JsonObject json) {
+        String renamed = foreign ? MEMBER + ".1" : "";
+        String line = json.line().substring(0, start) + renamed + json.line().substring(end);
+        int shift = start < json.start() ? end - start - renamed.length() : 0;
+        int textStart = json.start() - shift;
+        int textEnd = json.end() - shift;
+        return new JsonObject(
+                line, json.id(), json.text(), textStart, textEnd, json.before(), json.lineEnd(), json.breaks());
     }
 }

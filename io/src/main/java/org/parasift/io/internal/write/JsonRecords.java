@@ -73,8 +73,8 @@ public final class JsonRecords {
         members.putIfAbsent("id", JsonObject.quote(document.id()));
         text.ifPresent(cleaned -> members.computeIfAbsent("text", key -> JsonObject.quote(cleaned)));
         if (paragraphs) {
-            members.put(
-                    "rows", rows.stream().map(JsonRecords::withoutText).toList().toString());
+            List<String> objects = rows.stream().map(JsonRecords::withoutText).toList();
+            members.put("rows", objects.toString());
         }
         String displaced = members.put(OURS, ours.toString());
         if (displaced != null) {

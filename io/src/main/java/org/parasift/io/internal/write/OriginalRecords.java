@@ -2,7 +2,6 @@ package org.parasift.io.internal.write;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -58,9 +57,7 @@ public final class OriginalRecords {
     private static String rows(CleanedTable table, Document.Text text, boolean selected) {
         List<TableRow> rows = CleanedTable.rows(text);
         String header = table.begin(text, rows);
-        return rows.stream()
-                .filter(row -> selected)
-                .map(row -> table.plainLine(row, text.origin().file() + ": " + text.id()))
-                .collect(Collectors.joining("", header, ""));
+        String where = text.origin().file() + ": " + text.id();
+        return selected ? header + table.plainLines(rows, where) : header;
     }
 }

@@ -3,7 +3,6 @@ package org.parasift.io.internal.write;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.ArrayList;
 import java.util.List;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
@@ -66,8 +65,8 @@ final class OriginalText {
                 throw new MalformedDataException(0, "a line that is too short");
             }
             object = object.substring(0, earlierAt) + record.path("earlier").asText() + object.substring(earlierAt);
-            List<Integer> breaks = new ArrayList<>();
-            record.path("breaks").forEach(offset -> breaks.add(offset.asInt()));
+            List<Integer> breaks =
+                    record.path("breaks").valueStream().map(JsonNode::asInt).toList();
             return record.path("before").asText()
                     + JsonObject.withBreaks(object, breaks)
                     + record.path("lineEnd").asText("\n");

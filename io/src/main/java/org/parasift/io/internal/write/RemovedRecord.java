@@ -44,27 +44,24 @@ public final class RemovedRecord {
      * @param asJson whether it was written as JSONL
      */
     public static String line(Document.Text text, List<RemovedSpan> spans, int kept, String file, boolean asJson) {
-        boolean plain = text.origin().format() == Format.TEXT;
+        Document.Origin origin = text.origin();
+        boolean plain = origin.format() == Format.TEXT;
         // Text output of a table or of JSON restores the texts only, in UTF-8.
-        JsonWriter line =
-                spans(text, spans, kept, file, asJson || plain ? text.origin().encoding() : "");
+        JsonWriter line = spans(text, spans, kept, file, asJson || plain ? origin.encoding() : "");
         if (asJson) {
             line.put("to", "jsonl");
-            if (text.origin().byteOrderMark()) {
+            if (origin.byteOrderMark()) {
                 line.putJson("mark", "true");
             }
-            text.origin()
-                    .json()
-                    .ifPresent(json -> putPlace(line, json, text.article().text()));
+            origin.json().ifPresent(json -> putPlace(line, json, text.article().text()));
         }
         // A null text or a renamed field cannot be rebuilt from the spans.
-        boolean verbatim = text.origin()
-                .json()
+        boolean verbatim = origin.json()
                 .filter(json -> json.text().isEmpty()
                         || EarlierResult.in(json).filter(EarlierResult::foreign).isPresent())
                 .isPresent();
         if (asJson || plain) {
-            byte[] source = verbatim ? source(text) : source(text.origin().rows());
+            byte[] source = verbatim ? source(text) : source(origin.rows());
             putUnless("", line, "source", Base64.getEncoder().encodeToString(source));
         }
         return line + "\n";
