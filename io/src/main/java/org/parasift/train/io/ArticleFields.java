@@ -73,7 +73,7 @@ final class ArticleFields {
                 notices.add(
                         "same article as the previous record, but read as a separate text (" + option(key, names)
                                 + paragraph + " joins them)",
-                        options.name() + ":" + line);
+                        options.place(line));
             }
             last = value;
         }

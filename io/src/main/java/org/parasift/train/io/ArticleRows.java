@@ -120,12 +120,11 @@ public final class ArticleRows {
             return new MalformedDataException(row.line(), RecordOptions.tooLarge(largest));
         }
         fromZero |= number == 0;
-        return number < 0
-                ? new MalformedDataException(
-                        row.line(),
-                        "paragraph " + quote(row.text(Field.PARAGRAPH)),
-                        "its number, counted from 0; see --paragraph-column")
-                : null;
+        if (number >= 0) {
+            return null;
+        }
+        String found = "paragraph " + quote(row.text(Field.PARAGRAPH));
+        return new MalformedDataException(row.line(), found, "its number, counted from 0; see --paragraph-column");
     }
 
     /**
@@ -176,16 +175,12 @@ public final class ArticleRows {
             return null;
         }
         String found = "paragraph " + paragraph.number + " of article " + quote(rows.article);
-        return paragraph.number < due
-                ? new MalformedDataException(
-                        paragraph.row.line(),
-                        found + " a second time",
-                        "each paragraph once; first in line "
-                                + rows.paragraphs.get(index - 1).row.line())
-                : new MalformedDataException(
-                        paragraph.row.line(),
-                        found,
-                        "paragraph " + due + " before it: numbers from " + start
-                                + " without gaps; see --paragraph-column");
+        if (paragraph.number < due) {
+            String expected = "each paragraph once; first in line "
+                    + rows.paragraphs.get(index - 1).row.line();
+            return new MalformedDataException(paragraph.row.line(), found + " a second time", expected);
+        }
+        String expected = "paragraph " + due + " before it: numbers from " + start + " without gaps";
+        return new MalformedDataException(paragraph.row.line(), found, expected + "; see --paragraph-column");
     }
 }

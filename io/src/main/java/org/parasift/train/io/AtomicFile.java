@@ -57,7 +57,6 @@ public final class AtomicFile implements AutoCloseable {
             names.force(true);
         } catch (IOException e) {
             // Windows cannot open a folder, and has already persisted the name.
-            return;
         }
     }
 

@@ -31,10 +31,7 @@ final class BinaryTableReader extends DataReader {
     private @Nullable MalformedDataException problem;
 
     BinaryTableReader(TypedRows rows, RecordOptions options) throws IOException {
-        super(
-                new ByteWindow(EncodedInput.open(InputStream.nullInputStream(), Optional.empty())),
-                options,
-                rows.notices);
+        super(new ByteWindow(InputStream.nullInputStream(), Optional.empty()), options, rows.notices);
         this.rows = rows;
         Table first = rows.schema().isEmpty() ? nextSheet() : new Table("", "", rows.schema(), false);
         if (first == null) {
@@ -66,7 +63,7 @@ final class BinaryTableReader extends DataReader {
                     "paragraph rows, as in the first sheet; --article-column \"\" reads all rows as separate texts");
         }
         if (!inArticles() && table.layout.inArticles()) {
-            notices.add("paragraph rows are read as separate texts, like the first sheet", table.place(record.line()));
+            notices.add("paragraph rows are read as separate texts, like the first sheet", place(record.line()));
         }
         return record;
     }
@@ -78,7 +75,7 @@ final class BinaryTableReader extends DataReader {
 
     @Override
     public String place(long line) {
-        return table.place(line);
+        return table.own.place(line);
     }
 
     @Override
@@ -171,17 +168,13 @@ final class BinaryTableReader extends DataReader {
             this.sampler = new RowSampler(layout, columns.names(), this::read, () -> false);
         }
 
-        String place(long line) {
-            return own.name() + ":" + line;
-        }
-
         private @Nullable Entry read() throws IOException {
             for (Row row = take(sheet); row != null; row = take(sheet)) {
                 List<String> cells = TypedRows.cells(row);
                 if (!cells.equals(header.names())) {
                     return record(row, cells);
                 }
-                notices.add(TableColumns.REPEATED_HEADER, place(row.number()));
+                notices.add(TableColumns.REPEATED_HEADER, own.place(row.number()));
             }
             return null;
         }
@@ -203,7 +196,7 @@ final class BinaryTableReader extends DataReader {
                 literals.add("null");
             }
             if (cells.stream().skip(width).anyMatch(cell -> !cell.isBlank())) {
-                notices.add("cells to the right of the header are ignored", place(line));
+                notices.add("cells to the right of the header are ignored", own.place(line));
             }
             TableRow all = new TableRow(header, cells.subList(0, width), literals.subList(0, width), "");
             boolean binary = header.text() < row.values().size()

@@ -2,7 +2,11 @@ package org.parasift.train.io;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * A growing buffer that starts at the current record. Reading more discards consumed bytes, which changes all indices.
@@ -15,8 +19,9 @@ final class ByteWindow implements Closeable {
     private boolean ended;
     private long passed;
 
-    ByteWindow(EncodedInput in) {
-        this.in = in;
+    /** Opens a stream whose encoding is detected or {@code named} by the user. */
+    ByteWindow(InputStream in, Optional<Charset> named) throws IOException {
+        this.in = EncodedInput.open(in, named);
     }
 
     /** Returns the underlying stream, for its charset and for {@code available()}. */
@@ -46,9 +51,9 @@ final class ByteWindow implements Closeable {
         return ended;
     }
 
-    /** Returns the byte order mark that was skipped, or an empty string. */
-    String byteOrderMark() {
-        return in.byteOrderMark() ? "\uFEFF" : "";
+    /** Returns the bytes between two buffer indices as ISO 8859-1. */
+    String raw(int from, int to) {
+        return new String(bytes, from, to - from, StandardCharsets.ISO_8859_1);
     }
 
     /** Returns whether the byte at this distance from the start is a line feed or carriage return. */

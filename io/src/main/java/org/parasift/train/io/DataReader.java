@@ -56,7 +56,7 @@ public abstract class DataReader implements Closeable {
 
     /** Locates a line of the last record for messages: the file, the sheet unless it is the first, and the line. */
     public String place(long line) {
-        return options.name() + ":" + line;
+        return options.place(line);
     }
 
     /** Decodes the window up to an index, and warns if the charset was guessed; {@code offset} is for messages. */

@@ -3,7 +3,6 @@ package org.parasift.train.io;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -52,7 +51,7 @@ public final class DataReaders {
                 return new BinaryTableReader(rows, options);
             }
             InputStream lines = rows.jsonLines(options.largest());
-            ByteWindow window = new ByteWindow(EncodedInput.open(lines, Optional.of(StandardCharsets.UTF_8)));
+            ByteWindow window = new ByteWindow(lines, Optional.of(StandardCharsets.UTF_8));
             return new JsonReader(window, options, "").withBlankTexts(true);
         } catch (IOException | RuntimeException e) {
             rows.close();
@@ -72,12 +71,10 @@ public final class DataReaders {
         if (beginsParquet(ahead.head()) || beginsXlsx(ahead.head())) {
             return openBinary(ahead, options, Decompression.USUAL_RATIO);
         }
-        ByteWindow window = new ByteWindow(EncodedInput.open(ahead, options.encoding()));
+        ByteWindow window = new ByteWindow(ahead, options.encoding());
         while (window.size() < HEAD && window.fill()) {}
-        byte[] first =
-                Arrays.copyOfRange(window.bytes(), window.start(), window.start() + Math.min(HEAD, window.size()));
-        UnsupportedFormat.refuse(first);
-        String head = new String(first, StandardCharsets.ISO_8859_1);
+        String head = window.raw(window.start(), window.start() + Math.min(HEAD, window.size()));
+        UnsupportedFormat.refuse(head.getBytes(StandardCharsets.ISO_8859_1));
         String text = head.stripLeading();
         boolean labelled = options.fields().isWanted(Field.LABEL);
         boolean mayBeFastText = labelled && !json.orElseGet(() -> beginsJson(text));

@@ -69,7 +69,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
         return known;
     }
 
-    /** Returns a notice if a field is read from an alternative name, or an empty string. */
+    /** Returns a notice if a field is read from an alternative name. */
     Optional<String> notice(Field field, String found) {
         String notice = "the " + field.usual() + " is read from " + quote(found) + " (see " + field.option() + ")";
         return plain(found).equals(plain(name(field))) ? Optional.empty() : Optional.of(notice);
@@ -241,11 +241,9 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
                     0, "no header with a column " + quote(name(field)), "column names in the first row");
         }
         String shown = String.join(", ", named.subList(0, Math.min(20, named.size())));
+        String columns = shown.length() > 300 ? shown.substring(0, 300) + "…" : shown;
         return new MalformedDataException(
-                0,
-                "no column " + quote(name(field)),
-                "it among the columns " + (shown.length() > 300 ? shown.substring(0, 300) + "…" : shown) + "; see "
-                        + field.option());
+                0, "no column " + quote(name(field)), "it among the columns " + columns + "; see " + field.option());
     }
 
     /** Returns whether the field names alone show that records are paragraphs. */

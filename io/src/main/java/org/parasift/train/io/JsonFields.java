@@ -183,9 +183,7 @@ final class JsonFields {
         String message = String.valueOf(e.getMessage());
         if (e instanceof JsonProcessingException json) {
             column = json.getLocation() == null ? 0 : json.getLocation().getColumnNr();
-            String said = json.getOriginalMessage();
-            int marker = said.indexOf(" (start marker at ");
-            message = marker < 0 ? said : said.substring(0, marker);
+            message = json.getOriginalMessage().split(" \\(start marker at ", 2)[0];
         }
         boolean python = message.contains("(code 39)");
         String expected = python ? "double quotes, as Python's json.dumps writes them" : "a JSON object";
@@ -245,13 +243,10 @@ final class JsonFields {
                 String name = String.valueOf(parser.currentName());
                 JsonNode parts = parser.readValueAsTree();
                 text = requested ? JsonParagraphs.ofText(parts) : JsonParagraphs.of(name, parts);
-                if (text.isEmpty()) {
-                    return null;
-                }
-            } else if (value != JsonToken.VALUE_STRING) {
-                return null;
             }
-            return new Found(null, text, start, (int) parser.currentLocation().getCharOffset(), "");
+            int end = (int) parser.currentLocation().getCharOffset();
+            boolean isText = value == JsonToken.VALUE_STRING || (value.isStructStart() && !text.isEmpty());
+            return isText ? new Found(null, text, start, end, "") : null;
         }
 
         Found found() {

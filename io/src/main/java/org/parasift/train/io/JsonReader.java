@@ -47,7 +47,7 @@ public final class JsonReader extends DataReader {
 
     /** Reads decompressed bytes; {@code before} holds the blank lines that ended the previous file. */
     public JsonReader(InputStream in, RecordOptions options, String before) throws IOException {
-        this(new ByteWindow(EncodedInput.open(in, options.encoding())), options, before);
+        this(new ByteWindow(in, options.encoding()), options, before);
     }
 
     JsonReader(ByteWindow window, RecordOptions options, String before) {
@@ -150,7 +150,7 @@ public final class JsonReader extends DataReader {
                 objects.takeBetween();
                 Map<Field, String> values = fields.others(line);
                 articles.see(fields.otherNames(), values, objects.line());
-                return new DataRecord(objects.line(), place(), values, "", Optional.empty(), "");
+                return new DataRecord(objects.line(), number(), values, "", Optional.empty(), "");
             }
             return failed(found.wrong(), found.id());
         }
@@ -171,12 +171,10 @@ public final class JsonReader extends DataReader {
                     new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
         }
         Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
-        return new DataRecord(objects.line(), place(), values, "", json, "");
+        return new DataRecord(objects.line(), number(), values, "", json, "");
     }
 
     private JsonObject json(String line, JsonFields.Found found, String original) {
-        String lineEnd =
-                new String(window.bytes(), objects.end(), objects.next() - objects.end(), StandardCharsets.US_ASCII);
         return new JsonObject(
                 line,
                 found.id(),
@@ -184,7 +182,7 @@ public final class JsonReader extends DataReader {
                 found.start(),
                 found.end(),
                 objects.takeBetween(),
-                lineEnd,
+                window.raw(objects.end(), objects.next()),
                 line.equals(original) ? List.of() : breaks(original));
     }
 
@@ -255,7 +253,7 @@ public final class JsonReader extends DataReader {
     }
 
     private String where() {
-        return options.name() + ":" + objects.line();
+        return place(objects.line());
     }
 
     @Override
@@ -271,13 +269,13 @@ public final class JsonReader extends DataReader {
     }
 
     /** Returns a record's number: its position in an array, or else its line. */
-    private long place() {
+    private long number() {
         return objects.isInArray() || isPart ? ++elements : objects.line();
     }
 
     private DataRecord failed(String wrong, @Nullable String id) {
         Map<Field, String> values = id == null ? Map.of() : Map.of(Field.ID, id);
-        return new DataRecord(objects.line(), place(), values, wrong, Optional.empty(), isPart ? "" : source());
+        return new DataRecord(objects.line(), number(), values, wrong, Optional.empty(), isPart ? "" : source());
     }
 
     /** Returns unreadable input and the bytes before it in Base64. */
@@ -286,11 +284,8 @@ public final class JsonReader extends DataReader {
         source.writeBytes(objects.takeBetween().getBytes(StandardCharsets.UTF_8));
         source.write(window.bytes(), window.start(), objects.next() - window.start());
         boolean transcoded = window.input().isTranscoded() && charset().canEncode();
-        return Base64.getEncoder()
-                .encodeToString(
-                        transcoded
-                                ? source.toString(StandardCharsets.UTF_8).getBytes(charset())
-                                : source.toByteArray());
+        byte[] bytes = transcoded ? source.toString(StandardCharsets.UTF_8).getBytes(charset()) : source.toByteArray();
+        return Base64.getEncoder().encodeToString(bytes);
     }
 
     @Override

@@ -162,8 +162,8 @@ final class JsonSplitter {
     /** Tests for the start of a comment line or a Markdown code fence. */
     private boolean isComment(int at) throws IOException {
         while (window.size() < at + 3 && window.fill()) {}
-        String start = new String(
-                window.bytes(), window.start() + at, Math.min(3, window.size() - at), StandardCharsets.ISO_8859_1);
+        int from = window.start() + at;
+        String start = window.raw(from, Math.min(from + 3, window.end()));
         return start.startsWith("#") || start.startsWith("//") || start.equals("```");
     }
 

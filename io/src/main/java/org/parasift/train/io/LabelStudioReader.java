@@ -6,7 +6,6 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -46,7 +45,7 @@ final class LabelStudioReader extends DataReader {
     /** Returns whether the JSON in the window begins with a task and contains annotation results. */
     static boolean matches(ByteWindow window) throws IOException {
         while (window.size() < HEAD && window.fill()) {}
-        String head = new String(window.bytes(), window.start(), window.size(), StandardCharsets.ISO_8859_1);
+        String head = window.raw(window.start(), window.end());
         if (!head.contains("\"from_name\"")) {
             return false;
         }
@@ -167,8 +166,7 @@ final class LabelStudioReader extends DataReader {
     private static String answer(JsonNode value) {
         Set<String> labels = new LinkedHashSet<>();
         for (JsonNode choice : value) {
-            List<String> path = new ArrayList<>();
-            choice.forEach(step -> path.add(step.asText()));
+            List<String> path = choice.valueStream().map(JsonNode::asText).toList();
             labels.add(choice.isArray() ? String.join(" > ", path) : choice.asText());
         }
         return value.isValueNode() ? value.asText("") : FastTextReader.cell(labels);

@@ -56,14 +56,12 @@ public final class Notices implements Serializable {
 
     /** {@return one message per kind, starting with its first places} */
     public List<String> lines() {
-        return byKind.entrySet().stream()
-                .map(entry -> {
-                    Places places = entry.getValue();
-                    long more = places.count - places.first.size();
-                    return String.join(", ", places.first) + (more > 0 ? " and " + more + " more" : "") + ": "
-                            + entry.getKey();
-                })
-                .toList();
+        List<String> lines = new ArrayList<>();
+        byKind.forEach((kind, places) -> {
+            long more = places.count - places.first.size();
+            lines.add(String.join(", ", places.first) + (more > 0 ? " and " + more + " more" : "") + ": " + kind);
+        });
+        return List.copyOf(lines);
     }
 
     @Override

@@ -36,6 +36,11 @@ public record RecordOptions(
         return new RecordOptions(newName, fields, encoding, lenient, largest, markup, apart, columns, firstLine);
     }
 
+    /** Locates a line for messages. */
+    String place(long line) {
+        return name + ":" + line;
+    }
+
     /** Returns the message for a record above a limit in bytes. */
     public static String tooLarge(long largest) {
         return "a record of more than " + largest + " bytes (see --largest-record)";

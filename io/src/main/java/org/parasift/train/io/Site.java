@@ -45,17 +45,15 @@ public final class Site {
                 known.putIfAbsent(FieldNames.plain(name.substring(0, equals)), name.substring(equals + 1));
             }
         }
-        Stream<Optional<String>> found = Stream.of(
-                named(known, NAMES),
-                ADDRESSES.stream()
-                        .flatMap(name -> host(known.getOrDefault(name, "")).stream())
-                        .findFirst(),
-                named(known, List.of(SOURCE)),
-                id.startsWith("http") ? host(id) : Optional.empty(),
-                Stream.of(folders)
-                        .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter))
-                        .findFirst());
-        return found.flatMap(Optional::stream).findFirst().orElse("");
+        Stream<String> hosts = ADDRESSES.stream().flatMap(name -> host(known.getOrDefault(name, "")).stream());
+        Stream<String> words = Stream.of(folders)
+                .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter));
+        return named(known, NAMES)
+                .or(hosts::findFirst)
+                .or(() -> named(known, List.of(SOURCE)))
+                .or(() -> id.startsWith("http") ? host(id) : Optional.empty())
+                .or(words::findFirst)
+                .orElse("");
     }
 
     private static Optional<String> named(Map<String, String> known, List<String> names) {

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,8 +26,7 @@ public final class Suggestion {
     public static Optional<String> of(String typed, Iterable<String> known) {
         String lower = typed.toLowerCase(Locale.ROOT);
         String best = "";
-        String begun = "";
-        int beginnings = 0;
+        List<String> begun = new ArrayList<>();
         int suffix = typed.lastIndexOf('.');
         int least = (suffix < 0 ? typed.length() : suffix) / LETTERS_PER_ERROR + 1;
         for (String name : known) {
@@ -37,12 +37,11 @@ public final class Suggestion {
                 best = name;
             }
             if (other.startsWith(lower)) {
-                beginnings++;
-                begun = name;
+                begun.add(name);
             }
         }
-        boolean isBeginning = beginnings == 1 && typed.length() >= SHORTEST_BEGINNING;
-        return Optional.of(best.isEmpty() && isBeginning ? begun : best).filter(name -> !name.isEmpty());
+        boolean isBeginning = begun.size() == 1 && typed.length() >= SHORTEST_BEGINNING;
+        return Optional.of(best.isEmpty() && isBeginning ? begun.get(0) : best).filter(name -> !name.isEmpty());
     }
 
     /** Corrects the first wrong name in a missing path, if that gives a path that exists. */

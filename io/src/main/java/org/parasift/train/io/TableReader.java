@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.train.io.RowSampler.Entry;
 import org.parasift.train.io.RowSplitter.Quotes;
@@ -42,7 +41,7 @@ public final class TableReader extends DataReader {
 
     /** Reads decompressed bytes up to the header. Throws {@link MalformedDataException} if it names no text column. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
-        this(new ByteWindow(EncodedInput.open(in, options.encoding())), options);
+        this(new ByteWindow(in, options.encoding()), options);
     }
 
     TableReader(ByteWindow window, RecordOptions options) throws IOException {
@@ -52,7 +51,7 @@ public final class TableReader extends DataReader {
         this.line = header.line();
         this.width = header.names().size();
         this.named = named(header.names());
-        skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "").append(raw(0, window.start()));
+        skipped.append(window.input().isMarked() ? "\u00EF\u00BB\u00BF" : "").append(window.raw(0, window.start()));
 
         int length = header.names().stream().mapToInt(String::length).sum();
         this.longestHeader = BYTES_PER_CHAR * length + QUOTES_AND_SEPARATOR * width;
@@ -64,7 +63,7 @@ public final class TableReader extends DataReader {
                 columns.text(),
                 header.separator() == 0 ? ',' : header.separator(),
                 skipped.toString().endsWith("\r\n") ? "\r\n" : "\n",
-                window.byteOrderMark());
+                window.input().byteOrderMark() ? "\uFEFF" : "");
     }
 
     /** Returns whether the table has a column for a field. */
@@ -105,10 +104,6 @@ public final class TableReader extends DataReader {
         return new String(skipped.toString().getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private String raw(int from, int to) {
-        return new String(window.bytes(), from, to - from, StandardCharsets.ISO_8859_1);
-    }
-
     private @Nullable Entry read() throws IOException {
         while (true) {
             if (!split()) {
@@ -127,7 +122,7 @@ public final class TableReader extends DataReader {
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
             }
             if (skipped.length() <= options.largest()) {
-                skipped.append(raw(window.start(), row.next()));
+                skipped.append(window.raw(window.start(), row.next()));
             }
             window.pass(row.next());
         }
@@ -175,13 +170,7 @@ public final class TableReader extends DataReader {
     }
 
     private boolean hasBackslash() {
-        byte[] bytes = window.bytes();
-        for (int i = window.start() + 1; i < row.next(); i++) {
-            if (bytes[i] == '"' && bytes[i - 1] == '\\') {
-                return true;
-            }
-        }
-        return false;
+        return window.raw(window.start(), row.next()).contains("\\\"");
     }
 
     /** Returns whether a row repeats the header, as in concatenated tables. */
@@ -231,12 +220,10 @@ public final class TableReader extends DataReader {
         if (number == 0 && count == width + 1 && isRowName()) {
             shift = 1; // R names its rows, but not the column with their names
             width++;
+            List<String> names = new ArrayList<>(layout.names());
+            names.add(0, "");
             layout = new TableRow.Header(
-                    Stream.concat(Stream.of(""), layout.names().stream()).toList(),
-                    layout.text() + 1,
-                    layout.separator(),
-                    layout.lineEnd(),
-                    layout.byteOrderMark());
+                    names, layout.text() + 1, layout.separator(), layout.lineEnd(), layout.byteOrderMark());
         }
         return count == width ? "" : count + " columns (expected " + width + ", as in the header)";
     }
@@ -285,7 +272,7 @@ public final class TableReader extends DataReader {
         if (valid && !options.lenient() && tolerant.replaced() > 0) {
             notices.add("malformed bytes outside the text column, replaced with U+FFFD", place(begin));
         }
-        String source = skipped + raw(window.start(), row.next());
+        String source = skipped + window.raw(window.start(), row.next());
         if (window.input().isTranscoded() && charset().canEncode()) {
             String text = new String(source.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
             source = new String(text.getBytes(charset()), StandardCharsets.ISO_8859_1);

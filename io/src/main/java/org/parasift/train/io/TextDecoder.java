@@ -91,10 +91,7 @@ public final class TextDecoder {
             return new String(bytes, from, to - from, Charsets.WINDOWS_1252);
         }
         if (!lenient) {
-            throw new MalformedDataException(
-                    1 + lines(bytes, from, malformed),
-                    describe(bytes[malformed], offset + malformed - from),
-                    bytes[malformed] == 0 ? "text" : western ? "UTF-8; see --encoding" : "UTF-8");
+            throw refusal(bytes[malformed], 1 + lines(bytes, from, malformed), offset + malformed - from);
         }
         // Java has put U+FFFD in the place of each malformed sequence; others are the text's own.
         String shown = text.replace('\0', '\uFFFD');
@@ -112,10 +109,12 @@ public final class TextDecoder {
         return lines;
     }
 
-    private static String describe(byte malformed, long offset) {
-        return malformed == 0
-                ? "NUL at byte " + offset
-                : String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
+    private MalformedDataException refusal(byte malformed, long line, long offset) {
+        if (malformed == 0) {
+            return new MalformedDataException(line, "NUL at byte " + offset, "text");
+        }
+        String found = String.format(Locale.ROOT, "byte 0x%02X at offset %d", malformed, offset);
+        return new MalformedDataException(line, found, western ? "UTF-8; see --encoding" : "UTF-8");
     }
 
     /** Returns the index of the first NUL or invalid UTF-8 byte, or -1. */

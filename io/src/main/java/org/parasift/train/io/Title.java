@@ -1,5 +1,6 @@
 package org.parasift.train.io;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -12,15 +13,11 @@ public final class Title {
 
     /** Returns the first title that is not blank among a record's values by field name, or an empty string. */
     public static String of(Map<String, String> fields) {
-        String title = "";
-        int best = NAMES.size();
-        for (Map.Entry<String, String> field : fields.entrySet()) {
-            int rank = NAMES.indexOf(FieldNames.plain(field.getKey()));
-            if (rank >= 0 && rank < best && !field.getValue().isBlank()) {
-                best = rank;
-                title = field.getValue();
-            }
-        }
-        return title;
+        return fields.entrySet().stream()
+                .filter(field -> NAMES.contains(FieldNames.plain(field.getKey())))
+                .filter(field -> !field.getValue().isBlank())
+                .min(Comparator.comparingInt(field -> NAMES.indexOf(FieldNames.plain(field.getKey()))))
+                .map(Map.Entry::getValue)
+                .orElse("");
     }
 }

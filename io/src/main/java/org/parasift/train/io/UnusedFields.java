@@ -67,14 +67,13 @@ final class UnusedFields {
                 if (!name.equals(names.get(Field.LABEL)) && (answer.equals("reject") || answer.equals("ignore"))) {
                     values.remove(Field.LABEL);
                     notices.add(
-                            "the label is not used, because Prodigy's answer is " + quote(answer),
-                            options.name() + ":" + line);
+                            "the label is not used, because Prodigy's answer is " + quote(answer), options.place(line));
                 }
             } else if (!FieldNames.numbersParagraphs(names) && isSnippet(values.get(Field.TEXT), name, value)) {
                 notices.add(
                         "the text may be a snippet, because " + quote(name) + " is much longer (" + Field.TEXT.option()
                                 + " " + quote(name) + " reads that instead)",
-                        options.name() + ":" + line);
+                        options.place(line));
             }
         }
     }

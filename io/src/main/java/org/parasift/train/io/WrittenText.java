@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Converts values to plain text: HTML, lists of paragraphs or blocks in Python or JSON syntax, and escaped line breaks in TSV.
@@ -39,15 +38,14 @@ public record WrittenText(RecordOptions options, Notices notices) {
     public String of(String value, long line) {
         String text = listed(value);
         if (!text.equals(value)) {
+            boolean object = value.stripLeading().startsWith("{");
             notices.add(
-                    value.stripLeading().startsWith("{")
-                            ? "read only the text of a serialized object"
-                            : "read a list as one paragraph per element",
-                    options.name() + ":" + line);
+                    object ? "read only the text of a serialized object" : "read a list as one paragraph per element",
+                    options.place(line));
         }
         String plain = options.markup().apply(text);
         if (!plain.equals(text)) {
-            notices.add("HTML converted to text", options.name() + ":" + line);
+            notices.add("HTML converted to text", options.place(line));
         }
         return plain;
     }
@@ -61,10 +59,8 @@ public record WrittenText(RecordOptions options, Notices notices) {
                     .matcher(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"))
                     .replaceAll(token -> token.group(1) == null ? "$0" : "null");
             JsonNode parts = LISTS.readTree(json);
-            List<String> strings = new ArrayList<>();
-            parts.forEach(part -> strings.add(part.textValue()));
-            if (parts.isArray() && !strings.contains(null)) {
-                return String.join("\n", strings);
+            if (parts.isArray() && parts.valueStream().allMatch(JsonNode::isTextual)) {
+                return parts.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
             }
             String text = JsonParagraphs.ofText(
                     parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);
@@ -79,7 +75,7 @@ public record WrittenText(RecordOptions options, Notices notices) {
         if (value.indexOf("\\n") < 0 || !LINE_END.matcher(value).find()) {
             return of(value, line);
         }
-        notices.add("\\n in a text was read as a line break", options.name() + ":" + line);
+        notices.add("\\n in a text was read as a line break", options.place(line));
         StringBuilder text = new StringBuilder(value.length());
         for (int i = 0; i < value.length(); i++) {
             char following = value.charAt(i) == '\\' && i + 1 < value.length() ? value.charAt(i + 1) : 0;
