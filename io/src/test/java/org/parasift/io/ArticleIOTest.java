@@ -22,6 +22,7 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.train.io.Charsets;
 
 class ArticleIOTest {
     private static final Path TABLES = Path.of("src/test/resources/tables");
@@ -46,6 +47,20 @@ class ArticleIOTest {
                 .isEqualTo("body,half\n\"Talks\n\",0.625\n,-5.960464477539063E-8\n,Infinity\n");
         assertThat(clean(Files.readAllBytes(TABLES.resolve("interval.parquet")), OutputFormat.CSV))
                 .isEqualTo("text,age\nTalks,P14M2DT3.5S\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"§", "¦", "þ", "†", "…"})
+    void aDeclaredSeparatorBeyondAsciiIsKept(String separator) throws IOException {
+        String table = "id;text\n1;Talks resumed.\n".replace(";", separator);
+        byte[] file = ("sep=" + separator + "\n" + table).getBytes(Charsets.WINDOWS_1252);
+        StringBuilder out = new StringBuilder();
+        try (Documents documents = ArticleIO.open(new ByteArrayInputStream(file), "in.csv", ReadOptions.DEFAULT)) {
+            ArticleIO.writeCleaned(
+                    documents, cleaner, OutputFormat.CSV, out, failure -> failures.add(failure.reason()));
+        }
+        assertThat(out).hasToString(table);
+        assertThat(failures).isEmpty();
     }
 
     @Test

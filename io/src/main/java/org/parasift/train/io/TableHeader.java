@@ -12,7 +12,7 @@ import org.parasift.train.io.RowSplitter.Quotes;
  * A table's header and separator. The separator is the one that yields the requested column names. Blank lines, a title and a line
  * such as {@code sep=;} may precede the header.
  *
- * @param separator 0 if there is only one column
+ * @param separator the byte between values, as ISO 8859-1; 0 if there is only one column
  * @param names the column names
  * @param row splits the remaining rows
  * @param line the line after the header, counted from 1
@@ -23,7 +23,8 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
 
     private static final int HEAD = 1 << 16;
 
-    private static final Pattern SEPARATOR_LINE = Pattern.compile("\"?sep=(.)\"?[,;\t|]*", Pattern.CASE_INSENSITIVE);
+    private static final int MAX_SEPARATOR_LINE = 20;
+    private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([^\r\n])\"?[,;\t|]*[\r\n]");
 
     /**
      * Finds and consumes the header. It waits for further lines only if the first has no text column.
@@ -34,7 +35,8 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
         while (true) {
             boolean whole = window.ended() || window.size() > HEAD;
             Candidate best = Candidate.NONE;
-            for (char separator : separators(window)) {
+            String declared = declaredSeparator(window);
+            for (char separator : (declared.isEmpty() ? SEPARATORS : declared).toCharArray()) {
                 Candidate found = find(window, fields, separator);
                 best = found.isBetterThan(best) ? found : best;
             }
@@ -48,21 +50,11 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
         }
     }
 
-    private static char[] separators(ByteWindow window) {
-        Matcher line = SEPARATOR_LINE.matcher(firstLine(window));
-        return (line.matches() ? line.group(1) : SEPARATORS).toCharArray();
-    }
-
-    private static String firstLine(ByteWindow window) {
-        StringBuilder line = new StringBuilder();
-        for (int i = window.start(); i < window.end() && line.length() < 20; i++) {
-            char c = (char) window.bytes()[i];
-            if (c == '\n' || c == '\r') {
-                return line.toString();
-            }
-            line.append(c);
-        }
-        return "";
+    /** Returns the separator that the first line declares, as ISO 8859-1, or an empty string. */
+    private static String declaredSeparator(ByteWindow window) {
+        int end = Math.min(window.start() + MAX_SEPARATOR_LINE, window.end());
+        Matcher line = SEPARATOR_LINE.matcher(window.raw(window.start(), end));
+        return line.lookingAt() ? line.group(1) : "";
     }
 
     /**
@@ -113,8 +105,7 @@ record TableHeader(char separator, List<String> names, RowSplitter row, long lin
             List<String> names = IntStream.range(0, row.count())
                     .mapToObj(i -> row.text(window.bytes(), i))
                     .toList();
-            boolean hint =
-                    line == 1 && SEPARATOR_LINE.matcher(firstLine(window)).matches();
+            boolean hint = line == 1 && !declaredSeparator(window).isEmpty();
             if (!hint && search.offer(names)) {
                 best = new Candidate(separator, at, line, names, search.score(), search.isFirst(), search.isSure());
             }

@@ -58,10 +58,11 @@ public final class TableReader extends DataReader {
         this.columns = new TableColumns(header.names(), header.title(), options, notices);
         this.sampler = new RowSampler(
                 articles, columns.names(), this::read, () -> window.size() == 0 && stalled.getAsBoolean());
+        String separator = new String(new byte[] {(byte) header.separator()}, Charsets.WINDOWS_1252);
         this.layout = new TableRow.Header(
                 header.names(),
                 columns.text(),
-                header.separator() == 0 ? ',' : header.separator(),
+                header.separator() == 0 ? ',' : separator.charAt(0),
                 skipped.toString().endsWith("\r\n") ? "\r\n" : "\n",
                 window.input().byteOrderMark() ? "\uFEFF" : "");
     }
