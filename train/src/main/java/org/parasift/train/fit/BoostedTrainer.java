@@ -29,7 +29,6 @@ import org.parasift.features.Weighting;
 import org.parasift.train.corpus.Example;
 import org.tribuo.Feature;
 import org.tribuo.MutableDataset;
-import org.tribuo.Trainer;
 import org.tribuo.classification.Label;
 import org.tribuo.classification.LabelFactory;
 import org.tribuo.classification.xgboost.XGBoostClassificationTrainer;
@@ -67,16 +66,15 @@ final class BoostedTrainer {
     }
 
     /** Returns whether a trainer builds one plain tree per label and round; DART and linear boosters do not. */
-    static boolean supports(Trainer<Label> trainer) {
-        if (!(trainer instanceof XGBoostClassificationTrainer)) {
+    static boolean supports(TrainerConfig config) {
+        if (!(config.prototype() instanceof XGBoostClassificationTrainer)) {
             return false;
         }
-        Map<String, String> settings = Provenances.settings(trainer);
-        String booster =
-                settings.containsKey("overrideParameters.objective") ? "overrideParameters.booster" : "booster";
-        return settings.getOrDefault(booster, "gbtree").equalsIgnoreCase("gbtree")
-                && settings.getOrDefault("overrideParameters.objective", "multi:softprob")
-                        .equals("multi:softprob")
+        Map<String, String> settings = Provenances.settings(config.prototype());
+        String objective = settings.get("overrideParameters.objective");
+        String booster = settings.getOrDefault(objective == null ? "booster" : "overrideParameters.booster", "gbtree");
+        return booster.equalsIgnoreCase("gbtree")
+                && (objective == null || objective.equals("multi:softprob"))
                 && !settings.containsKey("overrideParameters.num_parallel_tree")
                 && !settings.containsKey("overrideParameters.multi_strategy");
     }
@@ -153,35 +151,36 @@ final class BoostedTrainer {
     }
 
     private Model export(XGBoostModel<Label> trained, List<String> labels) {
-        List<Trees.Node> roots = TreeFitter.trees(trained);
         IntUnaryOperator number =
                 id -> HexFormat.fromHexDigits(trained.getFeatureIDMap().get(id).getName());
+        // Each round has one tree for each of Tribuo's label IDs.
+        List<Trees.Node> roots = TreeFitter.trees(trained.getInnerModels().get(0), number);
         List<Integer> used = roots.stream()
-                .flatMap(BoostedTrainer::splits)
-                .map(split -> number.applyAsInt(split.column()))
+                .flatMap(BoostedTrainer::features)
                 .filter(feature -> feature >= dense)
                 .distinct()
                 .sorted()
                 .toList();
-        FeatureRecipe exported = withTerms(
-                used.stream().map(feature -> keys.get(feature - dense)).toList());
-        IntUnaryOperator column =
-                number.andThen(feature -> feature < dense ? feature : dense + Collections.binarySearch(used, feature));
+        FeatureRecipe exported = withTerms(used);
         Trees.Builder builder = Trees.builder(exported.compile().columns(), new double[labels.size()]);
         for (int tree = 0; tree < roots.size(); tree++) {
             Label label = trained.getOutputIDInfo().getOutput(tree % labels.size());
-            builder.tree(labels.indexOf(label.getLabel()), renumbered(roots.get(tree), column));
+            builder.tree(labels.indexOf(label.getLabel()), renumbered(roots.get(tree), used));
         }
         return Model.trees(exported, labels, Link.SOFTMAX, builder.build(), Knowledge.NONE);
     }
 
-    private static Stream<Trees.Node.Split> splits(Trees.Node node) {
+    /** Returns the features that a tree splits on. */
+    private static Stream<Integer> features(Trees.Node node) {
         return node instanceof Trees.Node.Split split
-                ? Stream.concat(Stream.of(split), Stream.concat(splits(split.below()), splits(split.other())))
+                ? Stream.concat(
+                        Stream.of(split.column()), Stream.concat(features(split.below()), features(split.other())))
                 : Stream.empty();
     }
 
-    private FeatureRecipe withTerms(List<Long> used) {
+    private FeatureRecipe withTerms(List<Integer> features) {
+        List<Long> used =
+                features.stream().map(feature -> keys.get(feature - dense)).toList();
         Map<Long, String> names = StrongestFeatures.names(recipe, new HashSet<>(used), examples);
         List<FeatureFamily> families = new ArrayList<>(recipe.families());
         if (!used.isEmpty()) {
@@ -193,16 +192,16 @@ final class BoostedTrainer {
         return new FeatureRecipe(recipe.tailorings(), families, recipe.weighting());
     }
 
-    private Trees.Node renumbered(Trees.Node node, IntUnaryOperator columns) {
+    private Trees.Node renumbered(Trees.Node node, List<Integer> used) {
         if (!(node instanceof Trees.Node.Split split)) {
             return node;
         }
-        int column = columns.applyAsInt(split.column());
-        Trees.Node below = renumbered(split.below(), columns);
-        Trees.Node other = renumbered(split.other(), columns);
-        if (column < dense) {
-            return new Trees.Node.Split(column, split.threshold(), split.missingBelow(), below, other);
+        Trees.Node below = renumbered(split.below(), used);
+        Trees.Node other = renumbered(split.other(), used);
+        if (split.column() < dense) {
+            return new Trees.Node.Split(split.column(), split.threshold(), split.missingBelow(), below, other);
         }
+        int column = dense + Collections.binarySearch(used, split.column());
         // An absent n-gram is a missing value to XGBoost, and 0 in the exported column.
         return new Trees.Node.Split(
                 column, 0.5f, true, split.missingBelow() ? below : other, split.threshold() > 1 ? below : other);

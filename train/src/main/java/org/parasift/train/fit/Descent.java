@@ -7,11 +7,6 @@ package org.parasift.train.fit;
 interface Descent {
     void step(int row, int truth);
 
-    /** Returns the weights after the last step, in a form that does not keep the matrix in memory. */
-    Weights weights();
-
-    /** The weights by {@link SolverMatrix} column and label. */
-    interface Weights {
-        double of(int column, int label);
-    }
+    /** Returns the final weights by {@link SolverMatrix} column, in a form that does not keep the matrix in memory. */
+    LinearFit.Table weights();
 }

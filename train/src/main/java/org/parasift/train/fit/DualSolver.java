@@ -2,6 +2,7 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Solves LibLinear's two problems for one label against the rest, by coordinate descent in the dual over a {@link SolverMatrix}.
@@ -43,8 +44,6 @@ final class DualSolver {
     private static final double STRICTNESS = 0.1;
 
     private final SolverMatrix rows;
-    private final double[] squares;
-    private final double[] ownSquares;
     private final double eps;
     private final boolean logistic;
 
@@ -57,26 +56,18 @@ final class DualSolver {
     /** The solution: {@code a(i)}, and {@code w} as weights of shared columns and a bias. */
     final double[] dual;
 
-    final double[] weights;
+    private final double[] weights;
     private double bias;
 
-    /**
-     * @param squares the square of the length of each row, bias included
-     * @param ownSquares the same over the columns that no other row has
-     * @param dual initial values of the dual variables; changed in place
-     */
+    /** Starts from the given values of the {@code dual} variables, and changes them in place. */
     DualSolver(
             SolverMatrix rows,
-            double[] squares,
-            double[] ownSquares,
             TrainerSpec.LibLinear spec,
             boolean[] positive,
             double[] cost,
             double[] dual,
             long seed) {
         this.rows = rows;
-        this.squares = squares;
-        this.ownSquares = ownSquares;
         this.eps = spec.eps();
         this.logistic = spec.loss() == TrainerSpec.LibLinear.Loss.LOGISTIC;
         this.positive = positive;
@@ -93,25 +84,27 @@ final class DualSolver {
         }
     }
 
-    double bias() {
-        return bias;
-    }
-
     /** Solves the problem; false if it does not converge in {@value #MAX_PASSES} passes. */
     boolean solve() {
         return logistic ? logistic() : hinge();
     }
 
-    /** The weights of the {@linkplain SolverMatrix groups}: {@code a(i) y(i)} times their value. */
-    double[] groupWeights() {
-        double[] own = new double[rows.groups()];
+    /** Returns {@code w} by {@linkplain SolverMatrix#column column}. A group's weight is {@code a(i) y(i)} times its value. */
+    double[] solution() {
+        double[] all = Arrays.copyOf(weights, rows.columns() + 1);
         for (int r = 0; r < dual.length; r++) {
             double factor = positive[r] ? dual[r] : -dual[r];
             for (int g = rows.groupStart[r]; g < rows.groupStart[r + 1]; g++) {
-                own[g] = factor * rows.groupValue[g];
+                all[rows.shared + g] = factor * rows.groupValue[g];
             }
         }
-        return own;
+        all[rows.columns()] = bias;
+        return all;
+    }
+
+    /** Returns {@code w · x(i)}. */
+    double margin(int row) {
+        return positive[row] ? agreement(row) : -agreement(row);
     }
 
     private void change(int row, double by) {
@@ -123,18 +116,11 @@ final class DualSolver {
     /** {@code y(i) (w · x(i))}. */
     private double agreement(int row) {
         double score = rows.dot(row, weights) + bias;
-        return (positive[row] ? score : -score) + dual[row] * ownSquares[row];
+        return (positive[row] ? score : -score) + dual[row] * rows.ownSquares[row];
     }
 
     private int[] active() {
-        int[] active = new int[dual.length];
-        int count = 0;
-        for (int r = 0; r < active.length; r++) {
-            if (cost[r] > 0) {
-                active[count++] = r;
-            }
-        }
-        return Arrays.copyOf(active, count);
+        return IntStream.range(0, cost.length).filter(r -> cost[r] > 0).toArray();
     }
 
     private void shuffle(int[] order, int size) {
@@ -174,7 +160,7 @@ final class DualSolver {
                 least = Math.min(least, projected);
                 if (Math.abs(projected) > MIN_GRADIENT) {
                     double before = dual[row];
-                    dual[row] = Math.max(before - gradient / (squares[row] + diagonal), 0);
+                    dual[row] = Math.max(before - gradient / (rows.squares[row] + diagonal), 0);
                     change(row, dual[row] - before);
                 }
             }
@@ -194,16 +180,15 @@ final class DualSolver {
     private boolean logistic() {
         int[] order = active();
         int positives = 0;
-        double[] zero = new double[dual.length];
+        double[] part = new double[dual.length];
         for (int row : order) {
             positives += positive[row] ? 1 : 0;
-            zero[row] = -cost[row] / 2;
+            part[row] = -cost[row] / 2;
         }
         double share = (double) Math.max(1, Math.min(positives, order.length - positives)) / order.length;
-        double enough = STRICTNESS * eps * share * norm(zero);
+        double enough = STRICTNESS * eps * share * norm(part); // the gradient at w = 0
         // A row that adds less than this to the squared gradient is not updated, which saves half of the work on it.
         double negligible = 0.01 * enough * enough / order.length;
-        double[] part = zero;
         // The gradient is computed only when its estimate is at most this.
         double worthMeasuring = enough;
         for (int pass = 0; pass < MAX_PASSES; pass++) {
@@ -212,11 +197,11 @@ final class DualSolver {
             for (int row : order) {
                 double agreement = agreement(row);
                 double difference = dual[row] - cost[row] / (1 + Math.exp(agreement));
-                double own = difference * difference * squares[row];
+                double own = difference * difference * rows.squares[row];
                 sum += own;
                 if (own > negligible) {
                     double before = dual[row];
-                    dual[row] = step(before, agreement, squares[row], cost[row]);
+                    dual[row] = step(before, agreement, rows.squares[row], cost[row]);
                     change(row, dual[row] - before);
                 }
             }
@@ -247,7 +232,7 @@ final class DualSolver {
                 double factor = positive[r] ? part[r] : -part[r];
                 rows.add(r, factor, sum);
                 sumBias += factor;
-                length += part[r] * part[r] * ownSquares[r];
+                length += part[r] * part[r] * rows.ownSquares[r];
             }
         }
         for (double of : sum) {

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -51,7 +50,7 @@ public final class ExtractedRows {
     public static boolean canExport(TrainerSpec trainer) {
         return !(trainer instanceof TrainerSpec.Configured configured)
                 || TribuoExport.isLinear(configured.config().prototype())
-                || BoostedTrainer.supports(configured.config().prototype());
+                || BoostedTrainer.supports(configured.config());
     }
 
     /** {@return the recipe that the features were extracted with} */
@@ -61,10 +60,11 @@ public final class ExtractedRows {
 
     /** Trains on all rows. Throws {@link ParityException} if the export does not reproduce the trained probabilities. */
     public Model fit(TrainerSpec trainer, long seed) {
-        Optional<BoostedTrainer.Trained> trees = boosted(examples, trainer);
-        if (trees.isPresent()) {
-            provenance.put(trainer, trees.get().provenance());
-            return trees.get().model();
+        if (trainer instanceof TrainerSpec.Configured configured && BoostedTrainer.supports(configured.config())) {
+            BoostedTrainer.Trained trees =
+                    BoostedTrainer.train(configured.config(), examples, labels(examples), recipe);
+            provenance.put(trainer, trees.provenance());
+            return trees.model();
         }
         MatrixExtractor.Extracted all = MatrixExtractor.weigh(examples, counts, recipe);
         LinearTrainer.Trained trained = LinearTrainer.trained(trainer, all.rows(), seed);
@@ -78,14 +78,14 @@ public final class ExtractedRows {
     /** Trains on some of the instances passed to the constructor, grouped by article and with two or more labels. */
     public Model fit(List<Example> part, TrainerSpec trainer, long seed) {
         List<Example> subset = withLabelRows(part);
-        Optional<BoostedTrainer.Trained> trees = boosted(subset, trainer);
-        if (trees.isPresent()) {
-            return trees.get().model();
+        List<String> labels = labels(subset);
+        if (trainer instanceof TrainerSpec.Configured configured && BoostedTrainer.supports(configured.config())) {
+            return BoostedTrainer.train(configured.config(), subset, labels, recipe)
+                    .model();
         }
         int[] chosen = subset.stream().mapToInt(numbers::get).toArray();
-        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(subset, counts.part(chosen, labels(subset)), recipe);
-        return LinearExport.model(
-                LinearTrainer.trained(trainer, rows.rows(), seed).fit(), rows, recipe);
+        MatrixExtractor.Extracted rows = MatrixExtractor.weigh(subset, counts.part(chosen, labels), recipe);
+        return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
     }
 
     /** Converts labels such as {@code SciTech} or {@code middle_east} to rows. Codes such as {@code 1} or {@code B} get none. */
@@ -110,13 +110,6 @@ public final class ExtractedRows {
                 .toList();
     }
 
-    private Optional<BoostedTrainer.Trained> boosted(List<Example> rows, TrainerSpec trainer) {
-        return trainer instanceof TrainerSpec.Configured configured
-                        && BoostedTrainer.supports(configured.config().prototype())
-                ? Optional.of(BoostedTrainer.train(configured.config(), rows, labels(rows), recipe))
-                : Optional.empty();
-    }
-
     /**
      * Returns the {@linkplain Provenances#of manifest entries} of the latest model that {@link #fit(TrainerSpec, long)}
      * trained with this trainer, or an empty map if there is none.
@@ -133,14 +126,14 @@ public final class ExtractedRows {
         Set<Long> strongest = StrongestFeatures.keys(model);
         boolean[] wanted = new boolean[counts.columns()];
         for (int c = 0; c < wanted.length; c++) {
-            wanted[c] = strongest.contains(counts.keys[c]);
+            wanted[c] = strongest.contains(counts.keys()[c]);
         }
         List<Example> rows = new ArrayList<>();
         for (int r = 0; r < counts.size(); r++) {
             boolean found = false;
-            for (int i = counts.start[r]; i < counts.start[r + 1]; i++) {
-                found |= wanted[counts.column[i]];
-                wanted[counts.column[i]] = false;
+            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
+                found |= wanted[counts.column()[i]];
+                wanted[counts.column()[i]] = false;
             }
             if (found) {
                 rows.add(examples.get(r));

@@ -9,50 +9,26 @@ import org.jspecify.annotations.Nullable;
  * The features and labels of all training rows, as a row-major sparse matrix. Row {@code r} has the entries from {@code
  * start[r]} to {@code start[r + 1]}. Columns are feature keys in unsigned order. Built by {@link MatrixExtractor} and
  * not modified afterwards.
+ *
+ * @param label the index of each row's label
+ * @param group the first row of each row's article; an article's rows are consecutive
+ * @param keys the key of each column
+ * @param weight the weight of each row's loss, or null if all are equal
  */
-final class FeatureMatrix {
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record FeatureMatrix(
+        List<String> labels,
+        int[] label,
+        int[] group,
+        int[] start,
+        int[] column,
+        float[] value,
+        long[] keys,
+        float @Nullable [] weight) {
     /** The minimum number of rows in a parallel task. */
     private static final int PART = 256;
 
-    final List<String> labels;
-
-    /** The index of each row's label. */
-    final int[] label;
-
-    /** The first row of each row's article. An article's rows are consecutive. */
-    final int[] group;
-
-    final int[] start;
-    final int[] column;
-    final float[] value;
-
-    /** The key of each column. */
-    final long[] keys;
-
-    /** The weight of each row's loss, or null if all are equal. */
-    final float @Nullable [] weight;
-
-    FeatureMatrix(
-            List<String> labels,
-            int[] label,
-            int[] group,
-            int[] start,
-            int[] column,
-            float[] value,
-            long[] keys,
-            float @Nullable [] weight) {
-        this.labels = labels;
-        this.label = label;
-        this.group = group;
-        this.start = start;
-        this.column = column;
-        this.value = value;
-        this.keys = keys;
-        this.weight = weight;
-    }
-
     /** The features of a row, the index of its label and the weight of its loss. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Row(int[] columns, float[] values, int label, float weight) {}
 
     /** Copies rows that are each an article of their own. The key of a column is its number. */
@@ -110,33 +86,26 @@ final class FeatureMatrix {
             rows.label[r] = ownLabels.indexOf(labels.get(rows.label[r]));
             ownGroup[r] = r > 0 && rows.group[r] == rows.group[r - 1] ? ownGroup[r - 1] : r;
         }
-        int[] place = rows.frequency();
-        long[] ownKeys = new long[place.length];
-        int columns = 0;
-        for (int c = 0; c < place.length; c++) {
-            if (place[c] > 0) {
-                place[c] = columns;
-                ownKeys[columns++] = keys[c];
-            }
+        int[] frequency = rows.frequency();
+        int[] used = IntStream.range(0, columns()).filter(c -> frequency[c] > 0).toArray();
+        int[] place = new int[columns()];
+        for (int c = 0; c < used.length; c++) {
+            place[used[c]] = c;
         }
-        for (int i = 0; i < rows.column.length; i++) {
-            rows.column[i] = place[rows.column[i]];
-        }
-        long[] used = Arrays.copyOf(ownKeys, columns);
+        Arrays.setAll(rows.column, i -> place[rows.column[i]]);
+        long[] ownKeys = Arrays.stream(used).mapToLong(c -> keys[c]).toArray();
         return new FeatureMatrix(
-                ownLabels, rows.label, ownGroup, rows.start, rows.column, rows.value, used, rows.weight);
+                ownLabels, rows.label, ownGroup, rows.start, rows.column, rows.value, ownKeys, rows.weight);
     }
 
     /** Selects rows and keeps all columns. */
     FeatureMatrix subset(int[] chosen) {
-        int[] someLabel = new int[chosen.length];
-        int[] someGroup = new int[chosen.length];
+        int[] someLabel = Arrays.stream(chosen).map(row -> label[row]).toArray();
+        int[] someGroup = Arrays.stream(chosen).map(row -> group[row]).toArray();
         int[] someStart = new int[chosen.length + 1];
         float[] someWeight = weight == null ? null : new float[chosen.length];
         for (int i = 0; i < chosen.length; i++) {
             int row = chosen[i];
-            someLabel[i] = label[row];
-            someGroup[i] = group[row];
             someStart[i + 1] = someStart[i] + start[row + 1] - start[row];
             if (weight != null && someWeight != null) {
                 someWeight[i] = weight[row];
@@ -154,11 +123,7 @@ final class FeatureMatrix {
 
     /** Returns the number of rows in which each column occurs. */
     int[] frequency() {
-        int[] frequency = new int[columns()];
-        for (int c : column) {
-            frequency[c]++;
-        }
-        return frequency;
+        return histogram(column, columns());
     }
 
     /** Returns the IDF of each column: {@code ln(rows / rows that have it)}. */
@@ -170,11 +135,15 @@ final class FeatureMatrix {
 
     /** Counts the rows of each label. */
     int[] support() {
-        int[] support = new int[labels.size()];
-        for (int l : label) {
-            support[l]++;
+        return histogram(label, labels.size());
+    }
+
+    private static int[] histogram(int[] values, int bins) {
+        int[] counts = new int[bins];
+        for (int value : values) {
+            counts[value]++;
         }
-        return support;
+        return counts;
     }
 
     /** Returns label weights that are inversely proportional to frequency and average 1 over the rows. */

@@ -49,16 +49,10 @@ public final class KeyNumbers {
 
     /** {@return all keys in ascending unsigned order} */
     public long[] sorted() {
-        long[] sorted = Arrays.copyOf(keys, size);
-        flipSigns(sorted);
+        long[] sorted = new long[size];
+        Arrays.setAll(sorted, i -> keys[i] ^ Long.MIN_VALUE);
         Arrays.parallelSort(sorted);
-        flipSigns(sorted);
+        Arrays.setAll(sorted, i -> sorted[i] ^ Long.MIN_VALUE);
         return sorted;
-    }
-
-    private static void flipSigns(long[] keys) {
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] ^= Long.MIN_VALUE;
-        }
     }
 }

@@ -31,7 +31,7 @@ final class LibLinearTrainer {
      * @throws IllegalStateException if rows have weights, which LibLinear does not support
      */
     static LinearFit train(TrainerSpec.LibLinear spec, FeatureMatrix rows, long seed) {
-        if (rows.weight != null) {
+        if (rows.weight() != null) {
             throw new IllegalStateException(spec + " did not converge in " + DualSolver.MAX_PASSES
                     + " passes, and the LibLinear fallback does not support weighted rows");
         }
@@ -39,7 +39,7 @@ final class LibLinearTrainer {
                 spec.loss() == TrainerSpec.LibLinear.Loss.SVM ? SolverType.L2R_L2LOSS_SVC_DUAL : SolverType.L2R_LR;
         Parameter parameter = new Parameter(solver, spec.cost(), spec.eps(), MAX_ITERATIONS, EPSILON_TUBE);
         parameter.setRandom(new Random(new SplittableRandom(seed).split().nextLong()));
-        int[] labels = IntStream.range(0, rows.labels.size()).toArray();
+        int[] labels = IntStream.range(0, rows.labels().size()).toArray();
         if (spec.balanced()) {
             parameter.setWeights(rows.balance(), labels);
         }
@@ -66,12 +66,12 @@ final class LibLinearTrainer {
         problem.l = rows.size();
         problem.n = rows.columns() + 1;
         problem.bias = 1;
-        problem.y = Arrays.stream(rows.label).asDoubleStream().toArray();
+        problem.y = Arrays.stream(rows.label()).asDoubleStream().toArray();
         problem.x = new Feature[rows.size()][];
         Feature bias = new FeatureNode(problem.n, 1);
         for (int r = 0; r < problem.l; r++) {
-            Stream<FeatureNode> entries = IntStream.range(rows.start[r], rows.start[r + 1])
-                    .mapToObj(i -> new FeatureNode(rows.column[i] + 1, rows.value[i]))
+            Stream<FeatureNode> entries = IntStream.range(rows.start()[r], rows.start()[r + 1])
+                    .mapToObj(i -> new FeatureNode(rows.column()[i] + 1, rows.value()[i]))
                     .sorted(Comparator.comparingInt(FeatureNode::getIndex));
             problem.x[r] = Stream.concat(entries, Stream.of(bias)).toArray(Feature[]::new);
         }

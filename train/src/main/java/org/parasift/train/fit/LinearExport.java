@@ -21,13 +21,13 @@ final class LinearExport {
     /** Returns the exported model, without the features whose weights are all 0. */
     static Model model(LinearFit fitted, MatrixExtractor.Extracted extracted, FeatureRecipe recipe) {
         int count = fitted.labels();
-        long[] all = extracted.rows().keys;
+        long[] all = extracted.rows().keys();
         int[] kept = IntStream.range(0, all.length)
                 .filter(column -> hasWeight(fitted, column))
                 .toArray();
         return LinearModels.of(
                 recipe,
-                extracted.rows().labels,
+                extracted.rows().labels(),
                 fitted.link(),
                 fitted.biases(),
                 kept.length == all.length
@@ -54,12 +54,12 @@ final class LinearExport {
     static void requireParity(
             LinearFit fitted, FeatureMatrix rows, Model model, List<Example> examples, double tolerance) {
         ParagraphClassifier classifier = ParagraphClassifier.of(model);
-        int[] bounds = FeatureMatrix.parts(rows.group);
+        int[] bounds = FeatureMatrix.parts(rows.group());
         IntStream.range(0, bounds.length - 1).parallel().forEach(p -> {
             Session session = classifier.session();
             for (int row = bounds[p]; row < bounds[p + 1]; row++) {
                 Example example = examples.get(row);
-                if (rows.group[row] == row) {
+                if (rows.group()[row] == row) {
                     session.open(example.article());
                 }
                 session.classify(example.paragraph());

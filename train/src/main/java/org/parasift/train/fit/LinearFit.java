@@ -8,7 +8,7 @@ import org.parasift.classify.Link;
  * stay in the trainer's layout: for 20 labels and 1.4 million features, a copy as doubles would take 224 MB.
  */
 record LinearFit(Link link, int labels, int columns, Table table) {
-    /** The weights by {@link FeatureMatrix} column and label. The column after the last feature holds the bias. */
+    /** The weights by column and label. The column after the last feature holds the bias. */
     interface Table {
         double weight(int column, int label);
     }
@@ -26,9 +26,9 @@ record LinearFit(Link link, int labels, int columns, Table table) {
 
     double[] scores(FeatureMatrix rows, int row) {
         double[] scores = biases();
-        for (int i = rows.start[row]; i < rows.start[row + 1]; i++) {
+        for (int i = rows.start()[row]; i < rows.start()[row + 1]; i++) {
             for (int l = 0; l < scores.length; l++) {
-                scores[l] += rows.value[i] * weight(rows.column[i], l);
+                scores[l] += rows.value()[i] * weight(rows.column()[i], l);
             }
         }
         return scores;

@@ -16,7 +16,7 @@ final class LogisticTrainer {
     private LogisticTrainer() {}
 
     static LinearFit train(TrainerSpec.Logistic spec, FeatureMatrix rows, long seed) {
-        int labels = rows.labels.size();
+        int labels = rows.labels().size();
         SolverMatrix matrix = new SolverMatrix(rows);
         Descent descent = labels == 2 ? new BinaryDescent(spec, matrix) : new MultinomialDescent(spec, matrix, labels);
         SplittableRandom random = new SplittableRandom(seed).split();
@@ -29,14 +29,13 @@ final class LogisticTrainer {
                 order[other] = swapped;
             }
             for (int row : order) {
-                descent.step(row, rows.label[row]);
+                descent.step(row, rows.label()[row]);
             }
         }
-        int[] columns = IntStream.rangeClosed(0, rows.columns())
-                .map(column -> column < rows.columns() ? matrix.column(column) : matrix.columns())
-                .toArray();
-        Descent.Weights weights = descent.weights();
+        int[] columns =
+                IntStream.rangeClosed(0, rows.columns()).map(matrix::column).toArray();
+        LinearFit.Table weights = descent.weights();
         return new LinearFit(
-                Link.SOFTMAX, labels, rows.columns(), (column, label) -> weights.of(columns[column], label));
+                Link.SOFTMAX, labels, rows.columns(), (column, label) -> weights.weight(columns[column], label));
     }
 }

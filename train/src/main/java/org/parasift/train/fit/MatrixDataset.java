@@ -43,8 +43,8 @@ final class MatrixDataset extends Dataset<Label> {
         super(new SimpleDataSourceProvenance("Parasift feature matrix", FACTORY), FACTORY);
         this.matrix = matrix;
         MutableOutputInfo<Label> counts = FACTORY.generateInfo();
-        for (int label : matrix.label) {
-            counts.observe(new Label(matrix.labels.get(label)));
+        for (int label : matrix.label()) {
+            counts.observe(new Label(matrix.labels().get(label)));
         }
         this.outputs = counts.generateImmutableOutputInfo();
     }
@@ -91,15 +91,15 @@ final class MatrixDataset extends Dataset<Label> {
 
     @Override
     public Example<Label> getExample(int row) {
-        int from = matrix.start[row];
-        String[] names = new String[matrix.start[row + 1] - from];
+        int from = matrix.start()[row];
+        String[] names = new String[matrix.start()[row + 1] - from];
         double[] values = new double[names.length];
         for (int i = 0; i < names.length; i++) {
-            names[i] = name(matrix.column[from + i]);
-            values[i] = matrix.value[from + i];
+            names[i] = name(matrix.column()[from + i]);
+            values[i] = matrix.value()[from + i];
         }
-        Example<Label> example = new ArrayExample<>(new Label(matrix.labels.get(matrix.label[row])), names, values);
-        example.setWeight(matrix.weight == null ? 1 : matrix.weight[row]);
+        Example<Label> example = new ArrayExample<>(new Label(matrix.labels().get(matrix.label()[row])), names, values);
+        example.setWeight(matrix.weight() == null ? 1 : matrix.weight()[row]);
         return example;
     }
 
@@ -145,8 +145,8 @@ final class MatrixDataset extends Dataset<Label> {
             for (int column = 0; column < matrix.columns(); column++) {
                 observed.put(new CategoricalInfo(name(column)));
             }
-            for (int i = 0; i < matrix.start[size()]; i++) {
-                observed.add(name(matrix.column[i]), matrix.value[i]);
+            for (int i = 0; i < matrix.start()[size()]; i++) {
+                observed.add(name(matrix.column()[i]), matrix.value()[i]);
             }
             features = new ImmutableFeatureMap(observed);
         }

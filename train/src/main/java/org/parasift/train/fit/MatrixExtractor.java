@@ -35,25 +35,25 @@ final class MatrixExtractor {
         if (!recipe.weighting().idf()) {
             return new Extracted(counts, Optional.empty());
         }
-        Idf idf = Idf.learned(counts.keys, counts.frequency(), counts.size());
+        Idf idf = Idf.learned(counts.keys(), counts.frequency(), counts.size());
         FeatureMatrix weighed = recipe.families().stream().allMatch(FeatureFamily.Bag.class::isInstance)
                 ? weigh(counts, idf, recipe.weighting().l2())
                 // Dense features are not weighted, and the matrix cannot tell them from words, so extract again.
-                : extract(examples, counts.labels, recipe.compile(idf));
+                : extract(examples, counts.labels(), recipe.compile(idf));
         return new Extracted(weighed, Optional.of(idf));
     }
 
     /** Applies IDF as the extractor does, so that texts are read only once. */
     private static FeatureMatrix weigh(FeatureMatrix counts, Idf idf, boolean l2) {
-        float[] value = counts.value.clone();
+        float[] value = counts.value().clone();
         for (int r = 0; r < counts.size(); r++) {
             double squares = 0;
-            for (int i = counts.start[r]; i < counts.start[r + 1]; i++) {
-                value[i] *= idf.weight(counts.column[i]);
+            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
+                value[i] *= idf.weight(counts.column()[i]);
                 squares += (double) value[i] * value[i];
             }
             double scale = l2 && squares > 0 ? 1 / Math.sqrt(squares) : 1;
-            for (int i = counts.start[r]; i < counts.start[r + 1]; i++) {
+            for (int i = counts.start()[r]; i < counts.start()[r + 1]; i++) {
                 value[i] = (float) (value[i] * scale);
             }
         }
@@ -74,28 +74,23 @@ final class MatrixExtractor {
             group[r] = begins ? r : group[r - 1];
         }
         int[] bounds = FeatureMatrix.parts(group);
-        Part[] parts = new Part[bounds.length - 1];
-        IntStream.range(0, parts.length)
-                .parallel()
-                .forEach(p -> parts[p] = new Part(examples, group, bounds[p], bounds[p + 1], extractor));
         int[] start = new int[examples.size() + 1];
-        for (int p = 0; p < parts.length; p++) {
-            for (int r = bounds[p]; r < bounds[p + 1]; r++) {
-                start[r + 1] = Math.addExact(start[r], parts[p].sizes[r - bounds[p]]);
-            }
-        }
+        Part[] parts = IntStream.range(0, bounds.length - 1)
+                .parallel()
+                .mapToObj(p -> new Part(examples, group, bounds[p], bounds[p + 1], extractor, start))
+                .toArray(Part[]::new);
+        Arrays.parallelPrefix(start, Math::addExact);
         return join(labels, label, group, start, parts);
     }
 
     /** The features of consecutive rows. */
     private static final class Part {
-        final int[] sizes;
         long[] keys = new long[1 << 12];
         float[] values = new float[1 << 12];
         int size;
 
-        Part(List<Example> examples, int[] group, int from, int to, FeatureExtractor extractor) {
-            sizes = new int[to - from];
+        /** Extracts each row {@code r} in a range, and stores its number of features in {@code sizes[r + 1]}. */
+        Part(List<Example> examples, int[] group, int from, int to, FeatureExtractor extractor, int[] sizes) {
             FeatureVector vector = new FeatureVector();
             Page page = new Page();
             for (int r = from; r < to; r++) {
@@ -105,7 +100,7 @@ final class MatrixExtractor {
                 }
                 extractor.extract(page, example.paragraph(), vector);
                 add(vector);
-                sizes[r - from] = vector.size();
+                sizes[r + 1] = vector.size();
             }
         }
 
@@ -128,8 +123,7 @@ final class MatrixExtractor {
         float[] value = new float[column.length];
         KeyNumbers numbers = new KeyNumbers();
         int at = 0;
-        for (int p = 0; p < parts.length; p++) {
-            Part part = parts[p];
+        for (Part part : parts) {
             System.arraycopy(part.values, 0, value, at, part.size);
             for (int i = 0; i < part.size; i++) {
                 column[at++] = numbers.number(part.keys[i]);
@@ -142,9 +136,7 @@ final class MatrixExtractor {
         for (int c = 0; c < keys.length; c++) {
             columnOf[numbers.number(keys[c])] = c;
         }
-        for (int i = 0; i < column.length; i++) {
-            column[i] = columnOf[column[i]];
-        }
+        Arrays.setAll(column, i -> columnOf[column[i]]);
         return new FeatureMatrix(labels, label, group, start, column, value, keys, null);
     }
 }

@@ -10,11 +10,11 @@ final class NaiveBayesTrainer {
     private NaiveBayesTrainer() {}
 
     static LinearFit train(TrainerSpec.NaiveBayes spec, FeatureMatrix rows) {
-        int labels = rows.labels.size();
+        int labels = rows.labels().size();
         double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
         for (int r = 0; r < rows.size(); r++) {
-            for (int i = rows.start[r]; i < rows.start[r + 1]; i++) {
-                weights[rows.column[i] * labels + rows.label[r]] += rows.value[i];
+            for (int i = rows.start()[r]; i < rows.start()[r + 1]; i++) {
+                weights[rows.column()[i] * labels + rows.label()[r]] += rows.value()[i];
             }
         }
         for (int l = 0; l < labels; l++) {

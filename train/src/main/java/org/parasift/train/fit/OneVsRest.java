@@ -1,6 +1,9 @@
 package org.parasift.train.fit;
 
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
 
@@ -13,20 +16,12 @@ final class OneVsRest {
     private final SolverMatrix packed;
     private final TrainerSpec.LibLinear spec;
     private final long seed;
-    private final double[] squares;
-    private final double[] ownSquares;
 
     OneVsRest(FeatureMatrix rows, TrainerSpec.LibLinear spec, long seed) {
         this.rows = rows;
         this.spec = spec;
         this.seed = seed;
         this.packed = new SolverMatrix(rows);
-        this.squares = new double[rows.size()];
-        this.ownSquares = new double[rows.size()];
-        for (int r = 0; r < squares.length; r++) {
-            ownSquares[r] = packed.ownSquares(r);
-            squares[r] = packed.sharedSquares(r) + ownSquares[r] + 1;
-        }
     }
 
     /** The solutions, one for each problem. */
@@ -38,82 +33,60 @@ final class OneVsRest {
         }
 
         /** Solves the problems without some rows, starting from this solution, which is faster than from zero. */
-        Optional<Solved> without(boolean[] left) {
-            return solve(left, Optional.of(this));
+        Optional<Solved> without(IntPredicate left) {
+            return solve(left, problem -> solvers[problem].dual.clone());
         }
 
         /** Returns a row's scores for all labels. Columns unique to a held-out row have no weight. */
         double[] scores(int row) {
-            double[] scores = new double[rows.labels.size()];
-            for (int p = 0; p < solvers.length; p++) {
-                DualSolver solver = solvers[p];
-                double own = solver.dual[row] * ownSquares[row];
-                double score = packed.dot(row, solver.weights) + solver.bias();
-                scores[solvers.length == 1 ? 1 : p] = score + (positive(p, row) ? own : -own);
-            }
-            if (solvers.length == 1) {
-                scores[0] = -scores[1];
-            }
-            return scores;
+            double[] margins = Arrays.stream(solvers)
+                    .mapToDouble(solver -> solver.margin(row))
+                    .toArray();
+            return margins.length == 1 ? new double[] {-margins[0], margins[0]} : margins;
         }
 
         /** The fitted model, whose scores are margins. */
         LinearFit fit() {
-            int labels = rows.labels.size();
-            int columns = rows.columns();
-            double[] weights = new double[Math.multiplyExact(columns + 1, labels)];
-            for (int p = 0; p < solvers.length; p++) {
-                double[] shared = solvers[p].weights;
-                double[] own = solvers[p].groupWeights();
-                int label = solvers.length == 1 ? 1 : p;
-                for (int c = 0; c < columns; c++) {
-                    weights[c * labels + label] = packed.weight(c, shared, own);
-                }
-                weights[columns * labels + label] = solvers[p].bias();
-            }
-            if (solvers.length == 1) {
-                for (int i = 0; i < weights.length; i += 2) {
-                    weights[i] = -weights[i + 1];
+            int problems = solvers.length;
+            double[] weights = new double[Math.multiplyExact(rows.columns() + 1, problems)];
+            for (int p = 0; p < problems; p++) {
+                double[] solution = solvers[p].solution();
+                for (int c = 0; c <= rows.columns(); c++) {
+                    weights[c * problems + p] = solution[packed.column(c)];
                 }
             }
-            return new LinearFit(
-                    Link.ONE_VS_REST, labels, columns, (column, label) -> weights[column * labels + label]);
+            LinearFit.Table table = problems == 1
+                    ? (column, label) -> label == 0 ? -weights[column] : weights[column]
+                    : (column, label) -> weights[column * problems + label];
+            return new LinearFit(Link.ONE_VS_REST, rows.labels().size(), rows.columns(), table);
         }
     }
 
     /** Solves all problems; empty if one does not converge in {@link DualSolver#MAX_PASSES} passes. */
     Optional<Solved> solve() {
-        return solve(new boolean[rows.size()], Optional.empty());
+        return solve(row -> false, problem -> new double[rows.size()]);
     }
 
-    private Optional<Solved> solve(boolean[] left, Optional<Solved> from) {
-        DualSolver[] solvers = new DualSolver[rows.labels.size() == 2 ? 1 : rows.labels.size()];
-        int solved = IntStream.range(0, solvers.length)
+    private Optional<Solved> solve(IntPredicate left, IntFunction<double[]> start) {
+        int problems = rows.labels().size() == 2 ? 1 : rows.labels().size();
+        DualSolver[] converged = IntStream.range(0, problems)
                 .parallel()
-                .map(p -> {
-                    double[] start =
-                            from.isPresent() ? from.get().solvers[p].dual.clone() : new double[rows.size()];
-                    solvers[p] = solver(p, left, start);
-                    return solvers[p].solve() ? 1 : 0;
-                })
-                .sum();
-        return solved == solvers.length ? Optional.of(new Solved(solvers)) : Optional.empty();
+                .mapToObj(problem -> solver(problem, left, start.apply(problem)))
+                .filter(DualSolver::solve)
+                .toArray(DualSolver[]::new);
+        return converged.length == problems ? Optional.of(new Solved(converged)) : Optional.empty();
     }
 
-    private DualSolver solver(int problem, boolean[] left, double[] start) {
+    private DualSolver solver(int problem, IntPredicate left, double[] start) {
         double[] balance = spec.balanced() ? rows.balance() : new double[0];
         boolean[] positive = new boolean[rows.size()];
         double[] cost = new double[rows.size()];
         for (int r = 0; r < cost.length; r++) {
-            positive[r] = positive(problem, r);
+            positive[r] = rows.label()[r] == (rows.labels().size() == 2 ? 1 : problem);
             // As in LibLinear: with two labels both are weighted; with more, only the positive one is.
-            boolean weighed = spec.balanced() && (positive[r] || rows.labels.size() == 2);
-            cost[r] = left[r] ? 0 : spec.cost() * packed.weight(r) * (weighed ? balance[rows.label[r]] : 1);
+            boolean weighed = spec.balanced() && (positive[r] || rows.labels().size() == 2);
+            cost[r] = left.test(r) ? 0 : spec.cost() * packed.weight(r) * (weighed ? balance[rows.label()[r]] : 1);
         }
-        return new DualSolver(packed, squares, ownSquares, spec, positive, cost, start, seed);
-    }
-
-    private boolean positive(int problem, int row) {
-        return rows.label[row] == (rows.labels.size() == 2 ? 1 : problem);
+        return new DualSolver(packed, spec, positive, cost, start, seed);
     }
 }

@@ -1,5 +1,6 @@
 package org.parasift.train.fit;
 
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.parasift.classify.Calibration;
 
@@ -26,9 +27,11 @@ public final class PlattScaling {
         long positive = IntStream.range(0, truth.length).filter(i -> truth[i]).count();
         double high = (positive + 1.0) / (positive + 2.0);
         double low = 1.0 / (truth.length - positive + 2.0);
+        double[] target = new double[truth.length];
+        Arrays.setAll(target, i -> truth[i] ? high : low);
         double slope = 0;
         double intercept = StrictMath.log((positive + 1.0) / (truth.length - positive + 1.0));
-        double loss = loss(margin, truth, high, low, slope, intercept);
+        double loss = loss(margin, target, slope, intercept);
         for (int iteration = 0; iteration < 100; iteration++) {
             double h11 = 1e-12;
             double h22 = 1e-12;
@@ -37,7 +40,7 @@ public final class PlattScaling {
             double g2 = 0;
             for (int i = 0; i < margin.length; i++) {
                 double p = 1 / (1 + StrictMath.exp(-(slope * margin[i] + intercept)));
-                double d1 = p - (truth[i] ? high : low);
+                double d1 = p - target[i];
                 double d2 = p * (1 - p);
                 h11 += margin[i] * margin[i] * d2;
                 h22 += d2;
@@ -52,38 +55,32 @@ public final class PlattScaling {
             double stepSlope = -(h22 * g1 - h21 * g2) / determinant;
             double stepIntercept = -(-h21 * g1 + h11 * g2) / determinant;
             double descent = g1 * stepSlope + g2 * stepIntercept;
-            double size = 1;
-            while (size >= 1e-10) {
-                if (slope + size * stepSlope == slope && intercept + size * stepIntercept == intercept) {
-                    return new double[] {slope, intercept}; // smaller steps would change nothing either
+            for (double size = 1; ; size /= 2) {
+                double newSlope = slope + size * stepSlope;
+                double newIntercept = intercept + size * stepIntercept;
+                if (size < 1e-10 || (newSlope == slope && newIntercept == intercept)) {
+                    return new double[] {slope, intercept}; // no step lowers the loss
                 }
-                double newLoss =
-                        loss(margin, truth, high, low, slope + size * stepSlope, intercept + size * stepIntercept);
+                double newLoss = loss(margin, target, newSlope, newIntercept);
                 if (newLoss < loss + 1e-4 * size * descent) {
-                    slope += size * stepSlope;
-                    intercept += size * stepIntercept;
+                    slope = newSlope;
+                    intercept = newIntercept;
                     loss = newLoss;
                     break;
                 }
-                size /= 2;
-            }
-            if (size < 1e-10) {
-                break;
             }
         }
         return new double[] {slope, intercept};
     }
 
-    private static double loss(
-            double[] margin, boolean[] truth, double high, double low, double slope, double intercept) {
+    private static double loss(double[] margin, double[] target, double slope, double intercept) {
         double loss = 0;
         for (int i = 0; i < margin.length; i++) {
-            double target = truth[i] ? high : low;
             double score = slope * margin[i] + intercept;
             // -(t ln p + (1 - t) ln (1 - p)), without overflow
             loss += score >= 0
-                    ? (1 - target) * score + StrictMath.log1p(StrictMath.exp(-score))
-                    : -target * score + StrictMath.log1p(StrictMath.exp(score));
+                    ? (1 - target[i]) * score + StrictMath.log1p(StrictMath.exp(-score))
+                    : -target[i] * score + StrictMath.log1p(StrictMath.exp(score));
         }
         return loss;
     }

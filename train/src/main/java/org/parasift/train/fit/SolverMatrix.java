@@ -28,6 +28,12 @@ final class SolverMatrix {
     final float[] groupValue;
     final int[] groupCount;
 
+    /** The squared norm of each row, with a bias of 1. */
+    final double[] squares;
+
+    /** The squared norm of each row's unique columns. */
+    final double[] ownSquares;
+
     /** The weight of each row; null if all weights are 1. */
     private final float @Nullable [] weight;
 
@@ -36,35 +42,34 @@ final class SolverMatrix {
 
     SolverMatrix(FeatureMatrix rows) {
         int[] frequency = rows.frequency();
-        int columns = 0;
-        int entries = 0;
-        for (int of : frequency) {
-            columns += of != 1 ? 1 : 0;
-            entries += of > 1 ? of : 0;
-        }
-        shared = columns;
+        int entries = Arrays.stream(frequency).filter(of -> of > 1).sum();
+        shared = (int) Arrays.stream(frequency).filter(of -> of != 1).count();
         place = byFrequency(frequency);
-        weight = rows.weight;
+        weight = rows.weight();
         start = new int[rows.size() + 1];
         column = new int[entries];
         value = new float[entries];
         groupStart = new int[rows.size() + 1];
+        squares = new double[rows.size()];
+        ownSquares = new double[rows.size()];
         float[] values = new float[rows.size()];
         int[] counts = new int[rows.size()];
         int size = 0;
         int groups = 0;
         for (int r = 0; r < rows.size(); r++) {
             int firstGroup = groups;
-            for (int i = rows.start[r]; i < rows.start[r + 1]; i++) {
-                int at = place[rows.column[i]];
+            double sharedSquares = 0;
+            for (int i = rows.start()[r]; i < rows.start()[r + 1]; i++) {
+                int at = place[rows.column()[i]];
                 if (at < shared) {
                     column[size] = at;
-                    value[size++] = rows.value[i];
+                    value[size++] = rows.value()[i];
+                    sharedSquares += (double) rows.value()[i] * rows.value()[i];
                     continue;
                 }
                 int group = groups - 1;
                 int last = Math.max(firstGroup, groups - COMPARED);
-                while (group >= last && values[group] != rows.value[i]) {
+                while (group >= last && values[group] != rows.value()[i]) {
                     group--;
                 }
                 if (group < last) {
@@ -73,13 +78,17 @@ final class SolverMatrix {
                         values = Arrays.copyOf(values, 2 * group);
                         counts = Arrays.copyOf(counts, 2 * group);
                     }
-                    values[group] = rows.value[i];
+                    values[group] = rows.value()[i];
                 }
                 counts[group]++;
-                place[rows.column[i]] = ~group;
+                place[rows.column()[i]] = ~group;
             }
             start[r + 1] = size;
             groupStart[r + 1] = groups;
+            for (int g = firstGroup; g < groups; g++) {
+                ownSquares[r] += (double) counts[g] * values[g] * values[g];
+            }
+            squares[r] = sharedSquares + ownSquares[r] + 1;
         }
         groupValue = values;
         groupCount = counts;
@@ -95,9 +104,7 @@ final class SolverMatrix {
         for (int of : frequency) {
             next[rank(of, max) + 1]++;
         }
-        for (int i = 1; i < next.length; i++) {
-            next[i] += next[i - 1];
-        }
+        Arrays.parallelPrefix(next, Integer::sum);
         int[] place = new int[frequency.length];
         for (int c = 0; c < place.length; c++) {
             place[c] = next[rank(frequency[c], max)]++;
@@ -113,43 +120,14 @@ final class SolverMatrix {
         return weight == null ? 1 : weight[row];
     }
 
-    /** The number of groups of all rows. */
-    int groups() {
-        return groupStart[groupStart.length - 1];
-    }
-
     /** The number of shared columns and groups. */
     int columns() {
-        return Math.addExact(shared, groups());
+        return Math.addExact(shared, groupStart[groupStart.length - 1]);
     }
 
-    /** Returns the index of a {@link FeatureMatrix} column, counting shared columns first and then groups. */
+    /** Returns the index of a {@link FeatureMatrix} column, counting shared columns, then groups, then the bias. */
     int column(int of) {
-        return place[of] >= 0 ? place[of] : shared + ~place[of];
-    }
-
-    /** Looks up the weight of a {@link FeatureMatrix} column among those of the shared columns and groups. */
-    double weight(int of, double[] sharedWeights, double[] groupWeights) {
-        int at = place[of];
-        return at >= 0 ? sharedWeights[at] : groupWeights[~at];
-    }
-
-    /** Returns the squared norm of a row's unique columns. */
-    double ownSquares(int row) {
-        double squares = 0;
-        for (int g = groupStart[row]; g < groupStart[row + 1]; g++) {
-            squares += (double) groupCount[g] * groupValue[g] * groupValue[g];
-        }
-        return squares;
-    }
-
-    /** Returns the squared norm of a row's shared columns. */
-    double sharedSquares(int row) {
-        double squares = 0;
-        for (int i = start[row]; i < start[row + 1]; i++) {
-            squares += (double) value[i] * value[i];
-        }
-        return squares;
+        return of == place.length ? columns() : place[of] >= 0 ? place[of] : shared + ~place[of];
     }
 
     /** Returns the dot product over a row's shared columns, with four accumulators to hide the latency of addition. */

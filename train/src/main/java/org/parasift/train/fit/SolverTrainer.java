@@ -90,7 +90,7 @@ public final class SolverTrainer implements Trainer<Label> {
         }
         TrainerSpec.LibLinear problem = (TrainerSpec.LibLinear) spec;
         return problem.loss() == TrainerSpec.LibLinear.Loss.SVM
-                ? PlattScaledTrainer.train(problem, rows, seed)
+                ? new PlattScaledTrainer(problem, rows, seed).train()
                 : new OneVsRest(rows, problem, seed)
                         .solve()
                         .map(OneVsRest.Solved::fit)

@@ -20,10 +20,9 @@ public final class TextScoreFitter {
 
     private final String name;
     private final FeatureMatrix rows;
-    private final TrainerSpec trainer;
 
-    /** Whether values are multiplied by the {@linkplain FeatureMatrix#rarity rarity} of their column. */
-    private final boolean byRarity;
+    /** Whether rows are whole articles, whose values are multiplied by the {@linkplain FeatureMatrix#rarity rarity} of their column. */
+    private final boolean articles;
 
     /**
      * Extracts the sparse features of weighted rows, grouped by article, for the score called {@code name}. A positive
@@ -31,25 +30,22 @@ public final class TextScoreFitter {
      */
     public TextScoreFitter(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
-        this(name, labels, examples, weight, extractor, PARAGRAPHS, false);
+        this(name, extract(labels, examples, weight, extractor), false);
     }
 
-    private TextScoreFitter(
-            String name,
-            List<String> labels,
-            List<Example> examples,
-            float[] weight,
-            FeatureExtractor extractor,
-            TrainerSpec trainer,
-            boolean byRarity) {
+    private TextScoreFitter(String name, FeatureMatrix rows, boolean articles) {
+        this.name = name;
+        this.rows = rows;
+        this.articles = articles;
+    }
+
+    private static FeatureMatrix extract(
+            List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
         if (labels.size() != 2 || weight.length != examples.size()) {
             throw new IllegalArgumentException(
                     labels + ", " + examples.size() + " rows, " + weight.length + " weights");
         }
-        this.name = name;
-        this.rows = MatrixExtractor.extract(examples, labels, extractor).weighing(weight.clone());
-        this.trainer = trainer;
-        this.byRarity = byRarity;
+        return MatrixExtractor.extract(examples, labels, extractor).weighing(weight.clone());
     }
 
     /**
@@ -59,7 +55,7 @@ public final class TextScoreFitter {
      */
     public static TextScoreFitter ofArticles(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
-        return new TextScoreFitter(name, labels, examples, weight, extractor, ARTICLES, true);
+        return new TextScoreFitter(name, extract(labels, examples, weight, extractor), true);
     }
 
     /** {@return the number of rows} */
@@ -74,22 +70,23 @@ public final class TextScoreFitter {
      * @throws IllegalStateException if the solver does not converge
      */
     public Score fit(int[] chosen, long seed) {
-        int second = Arrays.stream(chosen).map(row -> rows.label[row]).sum();
+        int second = Arrays.stream(chosen).map(row -> rows.label()[row]).sum();
         if (second == 0 || second == chosen.length) {
-            throw new TooFewRowsException(second + " of " + chosen.length + " rows are " + rows.labels.get(1)
-                    + " (expected some of both labels)");
+            throw new TooFewRowsException(second + " of " + chosen.length + " rows are "
+                    + rows.labels().get(1) + " (expected some of both labels)");
         }
         FeatureMatrix some = rows.subset(chosen);
-        double[] rarity = byRarity ? some.rarity() : new double[0];
-        LinearFit fitted = LinearTrainer.train(trainer, byRarity ? some.times(rarity) : some, seed);
+        double[] rarity = articles ? some.rarity() : new double[0];
+        LinearFit fitted =
+                LinearTrainer.train(articles ? ARTICLES : PARAGRAPHS, articles ? some.times(rarity) : some, seed);
         // Log-odds are the difference of two softmax scores, or half the difference of two one-vs-rest scores.
         double part = fitted.link() == Link.ONE_VS_REST ? 0.5 : 1;
         double[] weights = new double[rows.columns()];
         for (int c = 0; c < weights.length; c++) {
             double difference = fitted.weight(c, 1) - fitted.weight(c, 0);
-            weights[c] = part * difference * (byRarity ? rarity[c] : 1);
+            weights[c] = part * difference * (articles ? rarity[c] : 1);
         }
-        return new Score(name, part * (fitted.biases()[1] - fitted.biases()[0]), rows.keys, weights);
+        return new Score(name, part * (fitted.biases()[1] - fitted.biases()[0]), rows.keys(), weights);
     }
 
     /** A trained score, to be combined with others by {@link TextScoreFitter#together}. */

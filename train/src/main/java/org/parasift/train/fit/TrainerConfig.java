@@ -54,7 +54,7 @@ public final class TrainerConfig {
     public static TrainerConfig read(Path file) {
         if (!Files.isRegularFile(file) || !file.toString().matches("(?s).*\\.(xml|json)")) {
             String found = Files.exists(file) ? "unsupported file type" : "no such file";
-            throw new InputException(file.toString(), 0, found, "an OLCUT configuration ending in .xml or .json");
+            throw invalid(file, found, "an OLCUT configuration ending in .xml or .json");
         }
         // Tribuo and OLCUT log every epoch and print a stack trace before they throw. Keep any level that is already
         // set.
@@ -89,11 +89,8 @@ public final class TrainerConfig {
         }
         trainers.removeAll(referenced);
         if (trainers.size() != 1) {
-            throw new InputException(
-                    file.toString(),
-                    0,
-                    trainers.isEmpty() ? "no trainer" : "several trainers: " + String.join(", ", trainers),
-                    "one component of type org.tribuo.Trainer, or one named '" + DEFAULT_NAME + "'");
+            String found = trainers.isEmpty() ? "no trainer" : "several trainers: " + String.join(", ", trainers);
+            throw invalid(file, found, "one component of type org.tribuo.Trainer, or one named '" + DEFAULT_NAME + "'");
         }
         return trainers.iterator().next();
     }
@@ -102,11 +99,8 @@ public final class TrainerConfig {
         try {
             return Class.forName(String.valueOf(data.getClassName()), false, TrainerConfig.class.getClassLoader());
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new InputException(
-                    file.toString(),
-                    0,
-                    "component '" + data.getName() + "' has the unknown type " + data.getClassName(),
-                    "the full name of a class on the class path");
+            String found = "component '" + data.getName() + "' has the unknown type " + data.getClassName();
+            throw invalid(file, found, "the full name of a class on the class path");
         }
     }
 
@@ -116,8 +110,7 @@ public final class TrainerConfig {
         List<String> values = new ArrayList<>();
         for (SimpleProperty item : property instanceof SimpleProperty simple ? List.of(simple) : items) {
             if (item.getValue() == null) {
-                throw new InputException(
-                        file.toString(), 0, "property " + name + " is not a string", "a quoted value, such as \"5\"");
+                throw invalid(file, "property " + name + " is not a string", "a quoted value, such as \"5\"");
             }
             values.add(item.getValue());
         }
@@ -168,9 +161,8 @@ public final class TrainerConfig {
 
     /** Returns the error for a trained model that a {@code .psm} file cannot represent. */
     InputException notExportable(String cause) {
-        return new InputException(
-                file.toString(),
-                0,
+        return invalid(
+                file,
                 "cannot export the model to .psm: " + cause,
                 "other settings, or an output file ending in .tribuo");
     }
@@ -184,8 +176,12 @@ public final class TrainerConfig {
                 messages.add(line);
             }
         }
-        return new InputException(file.toString(), 0, action + ": " + String.join(": ", messages), expected)
+        return invalid(file, action + ": " + String.join(": ", messages), expected)
                 .causedBy(cause);
+    }
+
+    private static InputException invalid(Path file, String found, String expected) {
+        return new InputException(file.toString(), 0, found, expected);
     }
 
     /** Returns the trainer's class and the file name, without directories. */

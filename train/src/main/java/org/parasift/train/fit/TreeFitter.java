@@ -16,8 +16,6 @@ import ml.dmlc.xgboost4j.java.XGBoost;
 import ml.dmlc.xgboost4j.java.XGBoostError;
 import org.parasift.classify.Trees;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
-import org.tribuo.classification.Label;
-import org.tribuo.common.xgboost.XGBoostModel;
 
 /**
  * Trains the boosted trees of news models with XGBoost, exports them as {@link Trees} and checks that both give the same
@@ -40,7 +38,11 @@ public final class TreeFitter {
      * @throws ParityException if the exported trees score differently from the trained ones
      */
     public static Trees fit(ColumnTable table, TreeSpec spec, long seed) {
-        requireBothLabels(table);
+        int second = table.rows().stream().mapToInt(ColumnTable.Row::label).sum();
+        if (second == 0 || second == table.size()) {
+            throw new TooFewRowsException(
+                    second + " of " + table.size() + " rows have the second label (expected some of both)");
+        }
         XGBoostLibrary.require();
         int[] columns = table.varyingColumns();
         try {
@@ -79,14 +81,6 @@ public final class TreeFitter {
         return parameters;
     }
 
-    private static void requireBothLabels(ColumnTable table) {
-        int second = table.rows().stream().mapToInt(ColumnTable.Row::label).sum();
-        if (second == 0 || second == table.size()) {
-            throw new TooFewRowsException(
-                    second + " of " + table.size() + " rows have the second label (expected some of both)");
-        }
-    }
-
     private static DMatrix matrix(ColumnTable table, int[] columns) throws XGBoostError {
         float[] values = new float[Math.multiplyExact(table.size(), columns.length)];
         float[] labels = new float[table.size()];
@@ -105,12 +99,8 @@ public final class TreeFitter {
         return matrix;
     }
 
-    /** Returns the trees round by round, one for each of Tribuo's label IDs. Columns are Tribuo's feature IDs. */
-    static List<Trees.Node> trees(XGBoostModel<Label> model) {
-        return trees(model.getInnerModels().get(0), column -> column);
-    }
-
-    private static List<Trees.Node> trees(Booster booster, IntUnaryOperator column) {
+    /** Returns the trees in the order of training. {@code column} maps XGBoost's feature numbers to columns. */
+    static List<Trees.Node> trees(Booster booster, IntUnaryOperator column) {
         try {
             List<Trees.Node> roots = new ArrayList<>();
             for (String tree : booster.getModelDump("", true, "json")) {

@@ -47,12 +47,12 @@ final class TribuoExport {
                 .allMatch(i -> Float.isFinite((float) fit.weight(i / fit.labels(), i % fit.labels())))) {
             throw config.notExportable("training diverged to infinite weights");
         }
-        requireParity(model, dataset, rows.labels, row -> fit.probabilities(rows, row));
+        requireParity(model, dataset, rows.labels(), row -> fit.probabilities(rows, row));
         return fit;
     }
 
     private static LinearFit weights(Model<Label> model, FeatureMatrix rows, TrainerConfig config) {
-        int[] ids = rows.labels.stream()
+        int[] ids = rows.labels().stream()
                 .mapToInt(label -> model.getOutputIDInfo().getID(new Label(label)))
                 .toArray();
         if (model instanceof SolverModel own) {
@@ -74,11 +74,12 @@ final class TribuoExport {
     }
 
     private static LinearFit naiveBayes(Model<Label> model, FeatureMatrix rows, double alpha) {
-        int labels = rows.labels.size();
+        int labels = rows.labels().size();
         Map<String, List<Pair<String, Double>>> observed = model.getTopFeatures(-1);
         double[] weights = new double[Math.multiplyExact(rows.columns(), labels)];
         for (int l = 0; l < labels; l++) {
-            List<Pair<String, Double>> logs = observed.getOrDefault(rows.labels.get(l), List.of());
+            List<Pair<String, Double>> logs =
+                    observed.getOrDefault(rows.labels().get(l), List.of());
             double norm = logs.stream().mapToDouble(log -> Math.abs(log.getB())).sum();
             double unobserved = StrictMath.log(alpha / (norm + rows.columns() * alpha));
             for (int i = l; i < weights.length; i += labels) {

@@ -39,8 +39,8 @@ public final class TwoClassRegression {
         TrainerSpec spec =
                 new TrainerSpec.LibLinear(TrainerSpec.LibLinear.Loss.LOGISTIC, cost / SCALE / SCALE, TOLERANCE, false);
         FeatureMatrix matrix = FeatureMatrix.of(List.of("negative", "positive"), rows, columns);
-        for (int i = 0; i < matrix.value.length; i++) {
-            matrix.value[i] *= SCALE;
+        for (int i = 0; i < matrix.value().length; i++) {
+            matrix.value()[i] *= SCALE;
         }
         LinearFit fit = LinearTrainer.train(spec, matrix, seed);
         return IntStream.range(0, columns)

@@ -136,10 +136,10 @@ class FitterTest {
                     MatrixExtractor.weigh(examples, MatrixExtractor.counts(examples, labels, tfidf), tfidf);
             FeatureMatrix again = MatrixExtractor.extract(
                     examples, labels, tfidf.compile(once.idf().orElseThrow()));
-            assertThat(once.rows().keys).isEqualTo(again.keys);
-            assertThat(once.rows().column).isEqualTo(again.column);
-            assertThat(once.rows().start).isEqualTo(again.start);
-            assertThat(once.rows().value).usingComparatorWithPrecision(1e-7f).containsExactly(again.value);
+            assertThat(once.rows().keys()).isEqualTo(again.keys());
+            assertThat(once.rows().column()).isEqualTo(again.column());
+            assertThat(once.rows().start()).isEqualTo(again.start());
+            assertThat(once.rows().value()).usingComparatorWithPrecision(1e-7f).containsExactly(again.value());
         }
     }
 

@@ -85,8 +85,8 @@ class LinearTrainerTest {
         for (int r = 0; r < rows.size(); r++) {
             double[] probabilities = ours.probabilities(rows, r);
             theirs.predict(data.getExample(r)).getOutputScores().forEach((name, label) -> assertThat(
-                            probabilities[rows.labels.indexOf(name)])
-                    .isEqualTo(label.getScore(), within(rows.labels.size() == 2 ? 1e-9 : 1e-5)));
+                            probabilities[rows.labels().indexOf(name)])
+                    .isEqualTo(label.getScore(), within(rows.labels().size() == 2 ? 1e-9 : 1e-5)));
         }
     }
 
@@ -102,11 +102,12 @@ class LinearTrainerTest {
         LabelFactory factory = new LabelFactory();
         MutableDataset<Label> data = new MutableDataset<>(new SimpleDataSourceProvenance("rows", factory), factory);
         for (int r = 0; r < rows.size(); r++) {
-            ArrayExample<Label> example = new ArrayExample<>(new Label(rows.labels.get(rows.label[r])));
-            for (int i = rows.start[r]; i < rows.start[r + 1]; i++) {
-                example.add(new Feature(HexFormat.of().toHexDigits(rows.keys[rows.column[i]]), rows.value[i]));
+            ArrayExample<Label> example =
+                    new ArrayExample<>(new Label(rows.labels().get(rows.label()[r])));
+            for (int i = rows.start()[r]; i < rows.start()[r + 1]; i++) {
+                example.add(new Feature(HexFormat.of().toHexDigits(rows.keys()[rows.column()[i]]), rows.value()[i]));
             }
-            example.setWeight(rows.weight == null ? 1 : rows.weight[r]);
+            example.setWeight(rows.weight() == null ? 1 : rows.weight()[r]);
             data.add(example);
         }
         return data;

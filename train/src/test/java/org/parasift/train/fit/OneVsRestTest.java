@@ -76,7 +76,7 @@ class OneVsRestTest {
         }
         int[] kept = IntStream.range(0, left.length).filter(r -> !left[r]).toArray();
         OneVsRest.Solved all = new OneVsRest(rows, exact, 3).solve().orElseThrow();
-        OneVsRest.Solved warm = all.without(left).orElseThrow();
+        OneVsRest.Solved warm = all.without(row -> left[row]).orElseThrow();
         OneVsRest.Solved cold =
                 new OneVsRest(rows.subset(kept), exact, 3).solve().orElseThrow();
         assertThat(distance(weights(warm.fit()), weights(cold.fit()))).isLessThan(1e-5);

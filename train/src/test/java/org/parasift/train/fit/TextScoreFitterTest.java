@@ -56,8 +56,8 @@ class TextScoreFitterTest {
         FeatureMatrix rows =
                 MatrixExtractor.extract(texts, LABELS, FeatureRecipe.texts().compile());
         double[] rarity = rows.rarity();
-        List<Double> ofFirstRow = IntStream.range(rows.start[0], rows.start[1])
-                .mapToObj(i -> rarity[rows.column[i]])
+        List<Double> ofFirstRow = IntStream.range(rows.start()[0], rows.start()[1])
+                .mapToObj(i -> rarity[rows.column()[i]])
                 .sorted()
                 .toList();
         assertThat(ofFirstRow).containsExactly(0.0, Math.log(2), Math.log(2));
