@@ -1,5 +1,7 @@
 package org.parasift.train.eval;
 
+import java.util.function.DoublePredicate;
+
 /** The binomial distribution, with exact Clopper-Pearson bounds for independent trials. */
 public final class Binomial {
     private Binomial() {}
@@ -57,16 +59,22 @@ public final class Binomial {
 
     /** Finds the p at which at most {@code hits} successes have probability {@code target}, which decreases with p. */
     private static double solve(long hits, long trials, double target) {
+        double[] ends = bisect(60, p -> atMost(hits, trials, p) > target);
+        return (ends[0] + ends[1]) / 2;
+    }
+
+    /** Halves [0, 1] repeatedly, and returns the ends of the interval in which a condition stops holding. */
+    static double[] bisect(int steps, DoublePredicate holds) {
         double low = 0;
         double high = 1;
-        for (int i = 0; i < 60; i++) {
+        for (int i = 0; i < steps; i++) {
             double middle = (low + high) / 2;
-            if (atMost(hits, trials, middle) > target) {
+            if (holds.test(middle)) {
                 low = middle;
             } else {
                 high = middle;
             }
         }
-        return (low + high) / 2;
+        return new double[] {low, high};
     }
 }

@@ -12,6 +12,7 @@ final class ConfusionMatrix {
     private final long[] support;
 
     private final long[] given;
+    private long rows;
 
     ConfusionMatrix(int labels, long[] count) {
         this.labels = labels;
@@ -23,6 +24,7 @@ final class ConfusionMatrix {
                 support[truth] += count(truth, label);
                 given[label] += count(truth, label);
             }
+            rows += support[truth];
         }
     }
 
@@ -38,11 +40,7 @@ final class ConfusionMatrix {
     }
 
     long rows() {
-        long all = 0;
-        for (long of : support) {
-            all += of;
-        }
-        return all;
+        return rows;
     }
 
     /** Returns the number of rows with an actual label. */

@@ -63,17 +63,7 @@ final class GroupedShare {
         if (single) {
             return Binomial.lowerBound(Math.round(Arrays.stream(proportions).sum()), proportions.length, confidence);
         }
-        double low = 0;
-        double high = 1;
-        for (int i = 0; i < 50; i++) {
-            double middle = (low + high) / 2;
-            if (isAtLeast(middle)) {
-                low = middle;
-            } else {
-                high = middle;
-            }
-        }
-        return low;
+        return Binomial.bisect(50, this::isAtLeast)[0];
     }
 
     /** Returns how many error-free groups like these, empty ones included, reach this bound. */

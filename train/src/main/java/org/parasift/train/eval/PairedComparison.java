@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -120,32 +121,28 @@ public record PairedComparison(
         WeightedMetrics first = new WeightedMetrics(rows);
         WeightedMetrics second = new WeightedMetrics(new PredictionTable(labels, b, units::of));
         ToDoubleFunction<ConfusionMatrix> f1 = counts -> rows.spam < 0 ? counts.macroF1() : counts.f1(rows.spam);
+        BiFunction<WeightedMetrics, double[], double[]> figures = (model, weight) -> {
+            ConfusionMatrix counts = model.confusion(weight);
+            return new double[] {f1.applyAsDouble(counts), model.averagePrecision(weight, counts)};
+        };
         Bootstrap bootstrap = new Bootstrap(rows.articles, ROUNDS, seed, weight -> {
-            ConfusionMatrix before = first.confusion(weight);
-            ConfusionMatrix after = second.confusion(weight);
-            return new double[] {
-                f1.applyAsDouble(after) - f1.applyAsDouble(before),
-                second.averagePrecision(weight, after) - first.averagePrecision(weight, before)
-            };
+            double[] before = figures.apply(first, weight);
+            double[] after = figures.apply(second, weight);
+            return new double[] {after[0] - before[0], after[1] - before[1]};
         });
         double chance = PermutationTest.probability(rows.articles, seed, swapped -> {
             double[] own = Arrays.stream(swapped).map(one -> 1 - one).toArray();
             return f1.applyAsDouble(second.confusion(own).plus(first.confusion(swapped)))
                     - f1.applyAsDouble(first.confusion(own).plus(second.confusion(swapped)));
         });
-        double[] once = first.once();
+        double[] ofA = figures.apply(first, first.once());
+        double[] ofB = figures.apply(second, second.once());
         return new PairedComparison(
                 a.size(),
                 Example.byArticle(Prediction.examples(a)).size(),
                 rows.spam < 0 ? "macro F1" : "F1 of " + Baselines.SPAM,
-                new Difference(
-                        f1.applyAsDouble(first.confusion(once)),
-                        f1.applyAsDouble(second.confusion(once)),
-                        new Scores.Interval(bootstrap.low(0), bootstrap.high(0))),
-                new Difference(
-                        first.averagePrecision(once, first.confusion(once)),
-                        second.averagePrecision(once, second.confusion(once)),
-                        new Scores.Interval(bootstrap.low(1), bootstrap.high(1))),
+                new Difference(ofA[0], ofB[0], new Scores.Interval(bootstrap.low(0), bootstrap.high(0))),
+                new Difference(ofA[1], ofB[1], new Scores.Interval(bootstrap.low(1), bootstrap.high(1))),
                 onlyA,
                 onlyB,
                 Binomial.mcNemar(onlyA, onlyB),
@@ -211,8 +208,6 @@ public record PairedComparison(
 
     private static void difference(ObjectNode json, Difference difference) {
         json.put("a", difference.a()).put("b", difference.b()).put("difference", difference.value());
-        json.putArray("interval95")
-                .add(difference.interval().low())
-                .add(difference.interval().high());
+        json.putArray("interval95").add(difference.interval.low()).add(difference.interval.high());
     }
 }

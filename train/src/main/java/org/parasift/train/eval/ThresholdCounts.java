@@ -1,6 +1,7 @@
 package org.parasift.train.eval;
 
 import java.util.Arrays;
+import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
 /** Counts the spam and other rows that each threshold drops, in total and by sampling unit. */
@@ -27,12 +28,15 @@ final class ThresholdCounts {
         this.spamFrom = new long[thresholds.length];
         this.restFrom = new long[thresholds.length];
         for (int i = 0; i < rows.rows; i++) {
-            boolean isSpam = rows.truth[i] == rows.spam;
-            spam += isSpam ? 1 : 0;
+            spam += isSpam(i) ? 1 : 0;
             for (int t = 0; t < thresholds.length && isFrom(t, i); t++) {
-                (isSpam ? spamFrom : restFrom)[t]++;
+                (isSpam(i) ? spamFrom : restFrom)[t]++;
             }
         }
+    }
+
+    private boolean isSpam(int row) {
+        return rows.truth[row] == rows.spam;
     }
 
     private boolean isFrom(int t, int row) {
@@ -70,42 +74,31 @@ final class ThresholdCounts {
 
     /** Returns the bound on the mean on-topic recall per unit at a threshold. */
     GroupedShare keptShare(int t) {
-        double[][] own = byUnit(t);
-        double[] all = new double[rows.articles];
-        for (int i = 0; i < rows.rows; i++) {
-            all[rows.article[i]] += rows.truth[i] == rows.spam ? 0 : 1;
-        }
-        double[] kept = new double[all.length];
-        Arrays.setAll(kept, unit -> all[unit] - own[1][unit]);
-        return new GroupedShare(kept, all, rows.rows == rows.articles, CONFIDENCE);
+        double[] kept = byUnit(i -> isSpam(i) || isFrom(t, i) ? 0 : 1);
+        return new GroupedShare(kept, byUnit(i -> isSpam(i) ? 0 : 1), rows.rows == rows.articles, CONFIDENCE);
     }
 
     /** Returns the bound on the mean precision of the units that lose a row at a threshold. */
     GroupedShare spamShare(int t, double confidence) {
-        double[][] own = byUnit(t);
-        double[] all = new double[rows.articles];
-        Arrays.setAll(all, unit -> own[0][unit] + own[1][unit]);
-        return new GroupedShare(own[0], all, rows.rows == rows.articles, confidence);
+        double[] hits = byUnit(i -> isSpam(i) && isFrom(t, i) ? 1 : 0);
+        return new GroupedShare(hits, byUnit(i -> isFrom(t, i) ? 1 : 0), rows.rows == rows.articles, confidence);
     }
 
-    /** Counts each unit's spam and other rows at or above a threshold. */
-    private double[][] byUnit(int t) {
-        double[][] own = new double[2][rows.articles];
+    /** Sums a value over the rows of each unit. */
+    private double[] byUnit(IntToDoubleFunction value) {
+        double[] sums = new double[rows.articles];
         for (int i = 0; i < rows.rows; i++) {
-            if (isFrom(t, i)) {
-                own[rows.truth[i] == rows.spam ? 0 : 1][rows.article[i]]++;
-            }
+            sums[rows.article[i]] += value.applyAsDouble(i);
         }
-        return own;
+        return sums;
     }
 
     /** Returns the cheapest threshold on all units outside a fold, or the strictest in a tie. */
     int cheapest(double fp, double fn, int leftOut) {
         double[] cost = new double[thresholds.length];
         for (int i = 0; i < rows.rows; i++) {
-            boolean isSpam = rows.truth[i] == rows.spam;
             for (int t = 0; t < thresholds.length && rows.article[i] % PARTS != leftOut; t++) {
-                cost[t] += isFrom(t, i) ? (isSpam ? 0 : fp) : isSpam ? fn : 0;
+                cost[t] += isFrom(t, i) ? (isSpam(i) ? 0 : fp) : isSpam(i) ? fn : 0;
             }
         }
         int best = last();
@@ -119,25 +112,14 @@ final class ThresholdCounts {
     double[] saved(double fp, double fn) {
         int[] chosen =
                 IntStream.range(0, PARTS).map(part -> cheapest(fp, fn, part)).toArray();
-        double[] saved = new double[rows.articles];
-        for (int i = 0; i < rows.rows; i++) {
-            if (isFrom(chosen[rows.article[i] % PARTS], i)) {
-                saved[rows.article[i]] += rows.truth[i] == rows.spam ? fn : -fp;
-            }
-        }
-        return saved;
+        return byUnit(i -> isFrom(chosen[rows.article[i] % PARTS], i) ? (isSpam(i) ? fn : -fp) : 0);
     }
 
     /** Returns an approximate upper bound on the mean over units of the cost per row. */
     double highestCost(double[] saved, double fp, double fn) {
         double most = Math.max(fp, fn);
-        double[] all = new double[rows.articles];
-        double[] spared = new double[all.length];
-        for (int i = 0; i < rows.rows; i++) {
-            all[rows.article[i]]++;
-            spared[rows.article[i]] += rows.truth[i] == rows.spam ? 1 - fn / most : 1;
-        }
+        double[] spared = byUnit(i -> isSpam(i) ? 1 - fn / most : 1);
         Arrays.setAll(spared, unit -> spared[unit] + saved[unit] / most);
-        return most * (1 - new GroupedShare(spared, all, false, CONFIDENCE).lower());
+        return most * (1 - new GroupedShare(spared, byUnit(i -> 1), false, CONFIDENCE).lower());
     }
 }

@@ -216,10 +216,9 @@ public record Tuning(
      * thresholds that still drop some spam. The result is empty if there is none from 0.5 up, or for a cost goal.
      */
     public static Optional<Tuning> bestSupported(Goal goal, Function<Goal, Tuning> tuner) {
-        double asked = goal instanceof MinKept kept ? kept.share : goal instanceof MinPrecision least ? least.share : 0;
         Optional<Tuning> best = Optional.empty();
         int low = PER_MILLE / 2;
-        int high = (int) Math.ceil(asked * PER_MILLE) - 1;
+        int high = (int) Math.ceil(share(goal).orElse(0.0) * PER_MILLE) - 1;
         while (low <= high) {
             int middle = (low + high) / 2;
             double share = (double) middle / PER_MILLE;
@@ -253,13 +252,13 @@ public record Tuning(
 
     /** Returns how many independent rows without an error would support the target; empty for a cost target. */
     public Optional<Long> rowsNeeded() {
-        if (goal instanceof MinKept kept) {
-            return Optional.of(Binomial.trialsWithoutMiss(kept.share, CONFIDENCE));
-        }
-        if (goal instanceof MinPrecision precision) {
-            return Optional.of(Binomial.trialsWithoutMiss(precision.share, CONFIDENCE));
-        }
-        return Optional.empty();
+        return share(goal).map(share -> Binomial.trialsWithoutMiss(share, CONFIDENCE));
+    }
+
+    private static Optional<Double> share(Goal goal) {
+        return goal instanceof MinKept kept
+                ? Optional.of(kept.share)
+                : goal instanceof MinPrecision precision ? Optional.of(precision.share) : Optional.empty();
     }
 
     /** Returns the result as JSON with a stable key order. */
