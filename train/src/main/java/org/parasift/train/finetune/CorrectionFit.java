@@ -2,7 +2,9 @@ package org.parasift.train.finetune;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FineTuning;
@@ -44,7 +46,7 @@ final class CorrectionFit {
         DesignMatrix design = new DesignMatrix(rows, flag);
         for (int r = 0; r < rows.size(); r++) {
             TrainingRow row = rows.get(r);
-            design.add(r, row.spam(), platt.slope() * row.input().score() + platt.intercept(), regression);
+            regression.add(row.spam(), design.row(r, platt.slope() * row.input().score() + platt.intercept()));
         }
         LogisticRegression.Fit fit = regression.fit(design.columns(), COST, 1);
         DesignMatrix.Weights weights = design.weights(fit.weights());
@@ -77,8 +79,8 @@ final class CorrectionFit {
         double logOdds = StrictMath.log(ODDS);
         for (int i = 0; i < rounds * (ODDS + 1); i++) {
             boolean right = i % (ODDS + 1) != 0;
-            regression.add(right, new int[] {DesignMatrix.BASE}, new double[] {logOdds}, 1);
-            regression.add(!right, new int[] {DesignMatrix.BASE}, new double[] {-logOdds}, 1);
+            regression.add(right, new TreeMap<>(Map.of(DesignMatrix.BASE, logOdds)));
+            regression.add(!right, new TreeMap<>(Map.of(DesignMatrix.BASE, -logOdds)));
         }
     }
 }

@@ -2,6 +2,9 @@ package org.parasift.train.finetune;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.train.finetune.TrainingRow.Input;
 import org.parasift.train.fit.KeyNumbers;
@@ -70,32 +73,23 @@ final class DesignMatrix {
         return columns;
     }
 
-    /** Adds row {@code r} to a regression. */
-    void add(int r, boolean spam, double logOdds, LogisticRegression regression) {
-        int[] into = new int[2 + features[r].length + complemented.length];
-        double[] values = new double[into.length];
-        into[0] = BASE;
-        values[0] = logOdds;
-        into[1] = 1 + r;
-        values[1] = uniqueNorm(r);
-        int size = 2;
-        boolean[] set = new boolean[complemented.length];
+    /** Returns the values of row {@code r} by column, given the base model's log-odds for it. */
+    SortedMap<Integer, Double> row(int r, double logOdds) {
+        SortedMap<Integer, Double> values = new TreeMap<>(Map.of(BASE, logOdds, 1 + r, uniqueNorm(r)));
+        for (int feature : complemented) {
+            values.put(column[feature], flag);
+        }
         for (int i = 0; i < features[r].length; i++) {
             int feature = features[r][i];
             if (isComplemented(feature)) {
-                set[Arrays.binarySearch(complemented, feature)] = true;
+                values.remove(column[feature]);
             } else if (column[feature] > 0) {
-                into[size] = column[feature];
-                values[size++] = isFlag[feature] ? flag : rows.get(r).input().values()[i];
+                values.put(
+                        column[feature],
+                        isFlag[feature] ? flag : rows.get(r).input().values()[i]);
             }
         }
-        for (int c = 0; c < complemented.length; c++) {
-            if (!set[c]) {
-                into[size] = column[complemented[c]];
-                values[size++] = flag;
-            }
-        }
-        regression.add(spam, into, values, size);
+        return values;
     }
 
     /** Converts the weights of the columns to the non-zero weights of the features. */

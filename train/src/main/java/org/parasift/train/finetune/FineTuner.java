@@ -154,8 +154,7 @@ public final class FineTuner {
         }
         TopicFit topic = TopicFit.of(base, topics);
         Model model = topic.model();
-        SortedMap<String, String> manifest = new TreeMap<>();
-        manifest.putAll(model.manifest());
+        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
         manifest.keySet().retainAll(List.of("subject", "markup")); // the entries that affect predictions
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
@@ -206,12 +205,7 @@ public final class FineTuner {
     private Extracted extract(List<Example> article) {
         Example first = article.get(0);
         Source source = new Source(first.article(), first.site(), first.metadata());
-        Extracted extracted = cache.get(source);
-        if (extracted == null) {
-            extracted = extract(first);
-            cache.put(source, extracted);
-        }
-        return extracted;
+        return cache.computeIfAbsent(source, absent -> extract(first));
     }
 
     private Extracted extract(Example first) {

@@ -1,7 +1,6 @@
 package org.parasift.train.finetune;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -39,18 +38,12 @@ final class LogisticRegression {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Fit(double bias, double[] weights, SortedMap<String, String> provenance) {}
 
-    /** Adds an example from the first {@code size} entries of the arrays. Feature numbers start at 0. */
-    void add(boolean positive, int[] features, double[] values, int size) {
-        long[] order = new long[size];
-        Arrays.setAll(order, i -> (long) features[i] << Integer.SIZE | i);
-        Arrays.sort(order);
-        String[] sortedNames = new String[size];
-        double[] sortedValues = new double[size];
-        for (int i = 0; i < size; i++) {
-            sortedNames[i] = name(features[(int) order[i]]);
-            sortedValues[i] = values[(int) order[i]];
-        }
-        dataset.add(new ArrayExample<>(positive ? POSITIVE : NEGATIVE, sortedNames, sortedValues));
+    /** Adds an example from its values by feature number. The numbers start at 0. */
+    void add(boolean positive, SortedMap<Integer, Double> features) {
+        String[] sortedNames = features.keySet().stream().map(this::name).toArray(String[]::new);
+        double[] values =
+                features.values().stream().mapToDouble(Double::doubleValue).toArray();
+        dataset.add(new ArrayExample<>(positive ? POSITIVE : NEGATIVE, sortedNames, values));
     }
 
     private String name(int feature) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.parasift.classify.Model;
@@ -120,18 +121,15 @@ record TopicFit(Model model, String description) {
         for (int a = 0; a < all.size(); a++) {
             page.open(all.get(a), tokenizer);
             FeatureVector vector = words.weigh(page, "", idf);
-            int[] features = new int[vector.size() + 1];
-            double[] values = new double[features.length];
-            int size = 0;
-            for (int i = 0; i < vector.size(); i++) {
-                features[size] = Arrays.binarySearch(keys, vector.key(i));
-                values[size] = vector.value(i);
-                size += features[size] >= 0 ? 1 : 0;
-            }
             // Tribuo refuses an example without features, so each has a spare one that is 0.
-            features[size] = keys.length;
-            values[size] = 0;
-            regression.add(a < on.size(), features, values, size + 1);
+            SortedMap<Integer, Double> features = new TreeMap<>(Map.of(keys.length, 0.0));
+            for (int i = 0; i < vector.size(); i++) {
+                int feature = Arrays.binarySearch(keys, vector.key(i));
+                if (feature >= 0) {
+                    features.put(feature, (double) vector.value(i));
+                }
+            }
+            regression.add(a < on.size(), features);
         }
         LogisticRegression.Fit fit = regression.fit(keys.length, COST, (float) on.size() / off.size());
         return TopicModel.of(fit.bias(), keys, fit.weights(), idf, 0.5, 0.5);
