@@ -1,14 +1,9 @@
 package org.parasift.train.markup;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
+import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +12,6 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.parasift.classify.WebPage;
 import org.parasift.io.internal.markup.HtmlText;
-import org.parasift.train.corpus.InputException;
-import org.parasift.train.io.Decompression;
 
 /**
  * A web page with its known article text.
@@ -39,7 +32,6 @@ public record LabelledPage(
         List<String> optional,
         List<String> extras,
         String html) {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     public LabelledPage {
         optional = List.copyOf(optional);
@@ -82,33 +74,12 @@ public record LabelledPage(
     public static <T> List<T> readLines(Path file, List<String> required, Function<JsonNode, T> convert)
             throws IOException {
         List<T> records = new ArrayList<>();
-        int number = 0;
-        try (InputStream raw = Files.newInputStream(file);
-                BufferedReader lines = new BufferedReader(new InputStreamReader(
-                        Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO), StandardCharsets.UTF_8))) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                number++;
-                if (line.isBlank()) {
-                    continue;
-                }
-                JsonNode json = JSON.readTree(number == 1 && line.startsWith("\uFEFF") ? line.substring(1) : line);
-                for (String field : required) {
-                    if (!json.path(field).isTextual()) {
-                        throw new InputException(file.toString(), number, "no field '" + field + "'", "a string");
-                    }
-                }
-                records.add(convert.apply(json));
-            }
-        } catch (JsonProcessingException e) {
-            throw new InputException(file.toString(), number, "malformed JSON", "one object per line").causedBy(e);
-        }
+        JsonLines.read(file, required, CodingErrorAction.REPLACE, (json, line) -> records.add(convert.apply(json)));
         return records;
     }
 
     private static List<String> texts(JsonNode array) {
-        List<String> texts = new ArrayList<>();
-        array.forEach(text -> texts.add(text.asText()));
-        return texts;
+        return array.valueStream().map(JsonNode::asText).toList();
     }
 
     /** Returns the text of each block. */
@@ -130,9 +101,8 @@ public record LabelledPage(
 
     /** Scores an extracted text; with {@code forgive}, the extras do not count as errors. */
     public WordGrams.Score score(String extracted, boolean forgive) {
-        return WordGrams.score(
-                body,
-                extracted,
-                forgive ? Stream.concat(optional.stream(), extras.stream()).toList() : optional);
+        List<String> forgiven =
+                forgive ? Stream.concat(optional.stream(), extras.stream()).toList() : optional;
+        return WordGrams.score(body, extracted, forgiven);
     }
 }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.train.corpus.Clusters;
@@ -68,6 +70,13 @@ public record NewsData(
         return row.label().equals(SPAM);
     }
 
+    /** Returns the items at {@code first}, {@code first + step} and so on. */
+    static <T> List<T> everyNth(List<T> items, int first, int step) {
+        return IntStream.iterate(first, i -> i < items.size(), i -> i + step)
+                .mapToObj(items::get)
+                .toList();
+    }
+
     /** Returns every article's cluster number, independent of input order. */
     static Map<String, Integer> clusters(List<Example> labelled, List<Example> pages, List<RawArticle> raw) {
         SortedMap<String, Article> articles = new TreeMap<>();
@@ -76,6 +85,11 @@ public record NewsData(
         raw.forEach(article -> articles.putIfAbsent(article.article().id(), article.article()));
         List<Article> all = List.copyOf(articles.values());
         return Clusters.byId(all, Clusters.of(all, false));
+    }
+
+    /** Returns the rows of the labelled articles, then those of the pages. */
+    List<Example> rows() {
+        return Stream.concat(labelled.stream(), pages.stream()).toList();
     }
 
     /** Returns a copy without the given sites. */
@@ -112,15 +126,11 @@ public record NewsData(
 
     /** Returns a copy in which each article's site is derived from its id and current site. */
     NewsData withSites(BinaryOperator<String> site) {
-        return with(
-                labelled.stream()
-                        .map(row -> row.at(site.apply(row.article().id(), row.site())))
-                        .toList(),
-                pages,
-                raw.stream()
-                        .map(article -> article.at(site.apply(article.article().id(), article.site())))
-                        .toList(),
-                headlines);
+        Stream<Example> rows =
+                labelled.stream().map(row -> row.at(site.apply(row.article().id(), row.site())));
+        Stream<RawArticle> articles =
+                raw.stream().map(one -> one.at(site.apply(one.article().id(), one.site())));
+        return with(rows.toList(), pages, articles.toList(), headlines);
     }
 
     /** Returns a copy with other texts, whose clusters must be known. */
@@ -158,25 +168,26 @@ public record NewsData(
 
     private NewsData without(Predicate<String> site, Set<Integer> clusters) {
         Predicate<Example> stays = row -> !site.test(row.site()) && !clusters.contains(clusterOf(row.article()));
+        List<RawArticle> staying = raw.stream()
+                .filter(one -> !site.test(one.site()) && !clusters.contains(clusterOf(one.article())))
+                .toList();
         return with(
                 labelled.stream().filter(stays).toList(),
                 pages.stream().filter(stays).toList(),
-                raw.stream()
-                        .filter(article ->
-                                !site.test(article.site()) && !clusters.contains(clusterOf(article.article())))
-                        .toList(),
+                staying,
                 headlines);
     }
 
-    static void check(Path file, LabelTable.Row row, Article article) {
+    /** Joins a row of a label file with its article; throws {@link InputException} if they do not match. */
+    static Example example(Path file, LabelTable.Row row, Article article, String site) {
         int size = article.paragraphs().size();
         if (row.paragraph() >= size) {
             throw new InputException(file.toString(), row.line(), "paragraph " + row.paragraph(), "0 to " + (size - 1));
         }
-        if (!NewsData.LABELS.contains(row.label())) {
-            throw new InputException(
-                    file.toString(), row.line(), "label " + row.label(), String.join(" or ", NewsData.LABELS));
+        if (!LABELS.contains(row.label())) {
+            throw new InputException(file.toString(), row.line(), "label " + row.label(), String.join(" or ", LABELS));
         }
+        return new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line());
     }
 
     /** The registered domain of a host: {@code example.co.uk} of {@code news.example.co.uk}. */

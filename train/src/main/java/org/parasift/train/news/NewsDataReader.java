@@ -1,14 +1,7 @@
 package org.parasift.train.news;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.BufferedReader;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -27,12 +19,11 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.corpus.Sure;
-import org.parasift.train.io.Decompression;
+import org.parasift.train.markup.JsonLines;
 
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
@@ -41,7 +32,6 @@ import org.parasift.train.io.Decompression;
  * paragraphs by article ID and index.
  */
 public final class NewsDataReader {
-    private static final ObjectMapper JSON = new ObjectMapper();
 
     private static final List<ArticleSubject> SUBJECTS =
             List.of(ArticleSubject.GEOPOLITICS, ArticleSubject.MIXED, ArticleSubject.OTHER);
@@ -67,14 +57,13 @@ public final class NewsDataReader {
     private NewsData all(Path folder, LabelFiles labelFiles) throws IOException {
         List<RawArticle> raw = raw(folder.resolve("articles-raw.jsonl.gz"));
         if (labelFiles.subjects().isPresent()) {
-            raw = withSubjects(raw, labelFiles.subjects().get());
+            setSubjects(raw, labelFiles.subjects().get());
         }
         CsvColumns bySource = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "source");
         List<Example> pages = csv(folder.resolve("pages-train.csv"), bySource).stream()
                 .map(NewsDataReader::withDomain)
                 .toList();
-        List<Example> labelled = new ArrayList<>();
-        labelled.addAll(csv(folder.resolve("articles-dev.csv"), CsvColumns.USUAL));
+        List<Example> labelled = new ArrayList<>(csv(folder.resolve("articles-dev.csv"), CsvColumns.USUAL));
         labelled.addAll(csv(folder.resolve("articles-other.csv"), CsvColumns.USUAL));
         Map<String, RawArticle> sources = new HashMap<>();
         raw.forEach(one -> sources.put(one.article().id(), one));
@@ -91,11 +80,10 @@ public final class NewsDataReader {
                 revise(labelled, file);
                 continue;
             }
-            List<Example> rows = labels(file, sources, chosen);
-            rows.forEach(row -> {
+            for (Example row : labels(file, sources, chosen)) {
                 chosen.add(row.article().id());
                 (pageIds.contains(row.article().id()) ? pagesRead : labelled).add(row);
-            });
+            }
         }
         // Labels of a label file replace those that the collection gives the same page.
         pages.stream().filter(row -> !chosen.contains(row.article().id())).forEach(pagesRead::add);
@@ -103,13 +91,12 @@ public final class NewsDataReader {
         for (String name : WEB_PAGES) {
             if (Files.exists(folder.resolve(name))) {
                 List<JsonNode> records = new ArrayList<>();
-                jsonLines(folder.resolve(name), (page, line) -> records.add(page));
-                pagesRead.addAll(records.parallelStream()
+                JsonLines.read(folder.resolve(name), List.of(), hashes, (page, line) -> records.add(page));
+                records.parallelStream()
                         .filter(page -> page.path("language").asText().equals("en"))
-                        .flatMap(page -> WebPages.rows(
-                                page, NewsData.domain(page.path("site").asText()))
-                                .stream())
-                        .toList());
+                        .map(page -> WebPages.rows(
+                                page, NewsData.domain(page.path("site").asText())))
+                        .forEachOrdered(pagesRead::addAll);
             }
         }
         if (labelFiles.topicFolder().isPresent()) {
@@ -120,15 +107,9 @@ public final class NewsDataReader {
                 .filter(row -> row.label().equals("clickbait"))
                 .map(Example::text)
                 .collect(Collectors.toSet());
-        return new NewsData(
-                        labelled,
-                        pagesRead,
-                        raw,
-                        headlines.stream().map(Example::text).toList(),
-                        clickbait,
-                        NewsData.clusters(labelled, pagesRead, raw),
-                        chosen,
-                        hashes)
+        List<String> titles = headlines.stream().map(Example::text).toList();
+        Map<String, Integer> clusters = NewsData.clusters(labelled, pagesRead, raw);
+        return new NewsData(labelled, pagesRead, raw, titles, clickbait, clusters, chosen, hashes)
                 .withoutSites(recent.testSites());
     }
 
@@ -171,10 +152,7 @@ public final class NewsDataReader {
 
     private List<RawArticle> raw(Path file) throws IOException {
         List<RawArticle> articles = new ArrayList<>();
-        jsonLines(file, (json, line) -> {
-            if (!json.path("id").isTextual() || !json.path("text").isTextual()) {
-                throw new InputException(file.toString(), line, "no id or no text", "an object with both on each line");
-            }
+        JsonLines.read(file, List.of("id", "text"), hashes, (json, line) -> {
             List<String> paragraphs = json.path("text")
                     .asText()
                     .lines()
@@ -192,26 +170,8 @@ public final class NewsDataReader {
         return articles;
     }
 
-    /** Passes each record of a JSON Lines file, which may be compressed, to a consumer along with its line number. */
-    private void jsonLines(Path file, ObjLongConsumer<JsonNode> consumer) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        hashes.put(file.getFileName().toString(), Hashes.sha256(bytes));
-        long line = 0;
-        try (BufferedReader reader = new BufferedReader(new InputStreamReader(
-                Decompression.open(new ByteArrayInputStream(bytes), file.toString(), Decompression.USUAL_RATIO),
-                StandardCharsets.UTF_8.newDecoder()))) {
-            for (String text = reader.readLine(); text != null; text = reader.readLine()) {
-                consumer.accept(JSON.readTree(text), ++line);
-            }
-        } catch (CharacterCodingException e) {
-            throw new InputException(file.toString(), line + 1, "not UTF-8", "UTF-8");
-        } catch (JacksonException e) {
-            throw new InputException(file.toString(), line + 1, "not JSON", "one object per line");
-        }
-    }
-
     /** Applies the topic labels to the articles. */
-    private List<RawArticle> withSubjects(List<RawArticle> raw, Path file) throws IOException {
+    private void setSubjects(List<RawArticle> raw, Path file) throws IOException {
         List<String> known = SUBJECTS.stream().map(ArticleSubject::text).toList();
         SubjectTable table = SubjectTable.read(file, known);
         hashes.put(file.getFileName().toString(), table.hash());
@@ -221,22 +181,18 @@ public final class NewsDataReader {
                 throw new InputException(file.toString(), 0, "article " + id, "the id of a raw article");
             }
         }
-        return raw.stream()
-                .map(article -> {
-                    String subject = table.subjects().get(article.article().id());
-                    return subject == null ? article : article.on(SUBJECTS.get(known.indexOf(subject)));
-                })
-                .toList();
+        raw.replaceAll(article -> {
+            String subject = table.subjects().get(article.article().id());
+            return subject == null ? article : article.on(SUBJECTS.get(known.indexOf(subject)));
+        });
     }
 
     /** Joins text-free labels with their {@code sources}; {@code others} has the articles of earlier label files. */
     private List<Example> labels(Path file, Map<String, RawArticle> sources, Set<String> others) throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(file.getFileName().toString(), table.hash());
-        Map<String, Map<Integer, LabelTable.Row>> byArticle = new LinkedHashMap<>();
-        for (LabelTable.Row row : table.rows()) {
-            byArticle.computeIfAbsent(row.article(), id -> new TreeMap<>()).put(row.paragraph(), row);
-        }
+        Map<String, List<LabelTable.Row>> byArticle = table.rows().stream()
+                .collect(Collectors.groupingBy(LabelTable.Row::article, LinkedHashMap::new, Collectors.toList()));
         List<Example> examples = new ArrayList<>();
         byArticle.forEach((id, rows) -> {
             RawArticle source = sources.get(id);
@@ -247,14 +203,10 @@ public final class NewsDataReader {
                 throw new InputException(file.toString(), 0, "article " + id, "an article of one label file only");
             }
             Article article = source.article();
-            rows.values().forEach(row -> NewsData.check(file, row, article));
+            Map<Integer, Example> given = new HashMap<>();
+            rows.forEach(row -> given.put(row.paragraph(), NewsData.example(file, row, article, source.site())));
             for (int p = 0; p < article.paragraphs().size(); p++) {
-                LabelTable.Row row = rows.get(p);
-                examples.add(
-                        row == null
-                                ? new Example(article, p, "", "", Sure.NO, source.site(), 0)
-                                : new Example(
-                                        article, p, row.label(), row.kind(), row.sure(), source.site(), row.line()));
+                examples.add(given.getOrDefault(p, new Example(article, p, "", "", Sure.NO, source.site(), 0)));
             }
         });
         return examples;

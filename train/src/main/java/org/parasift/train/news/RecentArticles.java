@@ -1,5 +1,6 @@
 package org.parasift.train.news;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,10 +17,9 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
-import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.markup.JsonLines;
 
 /**
  * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of
@@ -38,8 +38,6 @@ public record RecentArticles(
     /** The subfolder of the label folder that holds the labels. */
     private static final String FOLDER = "recent";
 
-    private record Source(String text, String site) {}
-
     /**
      * Joins the labels with their texts, or returns no rows if either is missing. Throws {@link InputException} if a
      * label does not match a paragraph.
@@ -51,12 +49,12 @@ public record RecentArticles(
         if (in == null || !Files.isDirectory(in) || !Files.exists(texts)) {
             return new RecentArticles(List.of(), List.of(), List.of(), hashes);
         }
-        hashes.put(FILE, Hashes.sha256(Files.readAllBytes(texts)));
-        Map<String, Source> sources = new HashMap<>();
-        LabelledPage.readLines(texts, List.of("id", "site", "text"), json -> json)
-                .forEach(json -> sources.put(
-                        json.path("id").asText(),
-                        new Source(json.path("text").asText(), json.path("site").asText())));
+        Map<String, JsonNode> sources = new HashMap<>();
+        JsonLines.read(
+                texts,
+                List.of("id", "site", "text"),
+                hashes,
+                (json, line) -> sources.put(json.path("id").asText(), json));
         List<Example> test = rows(in.resolve("test.csv"), sources, hashes);
         return new RecentArticles(
                 without(test, rows(in.resolve("english.csv"), sources, hashes)),
@@ -74,21 +72,21 @@ public record RecentArticles(
         return rows.stream().map(Example::site).collect(Collectors.toSet());
     }
 
-    private static List<Example> rows(Path file, Map<String, Source> sources, Map<String, String> hashes)
+    private static List<Example> rows(Path file, Map<String, JsonNode> sources, Map<String, String> hashes)
             throws IOException {
         LabelTable table = LabelTable.read(file);
         hashes.put(FOLDER + "/" + file.getFileName(), table.hash());
         Map<String, Article> articles = new HashMap<>();
         List<Example> rows = new ArrayList<>();
         for (LabelTable.Row row : table.rows()) {
-            Source source = sources.get(row.article());
+            JsonNode source = sources.get(row.article());
             if (source == null) {
                 throw new InputException(file.toString(), row.line(), "article " + row.article(), "an id in " + FILE);
             }
-            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, source.text));
-            NewsData.check(file, row, article);
-            String site = NewsData.domain(source.site);
-            rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
+            String text = source.path("text").asText();
+            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
+            rows.add(NewsData.example(
+                    file, row, article, NewsData.domain(source.path("site").asText())));
         }
         return List.copyOf(rows);
     }

@@ -1,12 +1,7 @@
 package org.parasift.train.topic;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MappingIterator;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,10 +17,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
-import org.parasift.train.corpus.Hashes;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SubjectTable;
-import org.parasift.train.io.Decompression;
+import org.parasift.train.markup.JsonLines;
 
 /** Articles with topic labels, in file order, and the SHA-256 of each file that was read. */
 public record TopicData(List<TopicArticle> articles, SortedMap<String, String> hashes) {
@@ -66,7 +60,6 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             "mixed", TopicLabel.BORDERLINE,
             "other", TopicLabel.OTHER));
 
-    /** Copies the collections. */
     public TopicData {
         articles = List.copyOf(articles);
         hashes = Collections.unmodifiableSortedMap(new TreeMap<>(hashes));
@@ -108,10 +101,9 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             });
         }
         if (Files.exists(labels.resolve(BRIEFS))) {
-            read(
-                    labels.resolve(BRIEFS),
-                    hashes,
-                    json -> add(articles, json, json.path("topic").asText(""), BRIEF_WEIGHT));
+            TopicData briefs = labelled(labels.resolve(BRIEFS));
+            briefs.articles.forEach(brief -> articles.add(brief.scaled(BRIEF_WEIGHT)));
+            hashes.putAll(briefs.hashes);
         }
         if (!unused.isEmpty()) {
             String id = unused.keySet().iterator().next();
@@ -181,28 +173,14 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     }
 
     private static void read(Path file, Map<String, String> hashes, Consumer<JsonNode> records) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        hashes.put(file.getFileName().toString(), Hashes.sha256(bytes));
-        long line = 1;
-        try (InputStream in = Decompression.open(
-                        new ByteArrayInputStream(bytes), file.toString(), Decompression.USUAL_RATIO);
-                MappingIterator<JsonNode> lines =
-                        new ObjectMapper().readerFor(JsonNode.class).readValues(in)) {
-            for (; lines.hasNextValue(); line++) {
-                JsonNode json = lines.nextValue();
-                if (!json.path("id").isTextual() || !json.path("text").isTextual()) {
-                    throw new InputException(file.toString(), line, "no id or no text", "an object with both");
-                }
-                // In the AllSides collection, which has no topic_source, "topic" is the collection's own tag.
-                String topic = json.path("topic").asText("");
-                if (json.hasNonNull("topic_source") && !SPELLINGS.containsKey(topic)) {
-                    throw new InputException(
-                            file.toString(), line, "topic '" + topic + "'", "geopolitics, borderline or other");
-                }
-                records.accept(json);
+        JsonLines.read(file, List.of("id", "text"), hashes, (json, line) -> {
+            // In the AllSides collection, which has no topic_source, "topic" is the collection's own tag.
+            String topic = json.path("topic").asText("");
+            if (json.hasNonNull("topic_source") && !SPELLINGS.containsKey(topic)) {
+                throw new InputException(
+                        file.toString(), line, "topic '" + topic + "'", "geopolitics, borderline or other");
             }
-        } catch (JacksonException e) {
-            throw new InputException(file.toString(), line, "invalid JSON", "one object per line");
-        }
+            records.accept(json);
+        });
     }
 }
