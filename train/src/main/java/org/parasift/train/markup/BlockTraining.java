@@ -33,7 +33,6 @@ public final class BlockTraining<T> {
     @SuppressWarnings("ArrayRecordComponent") // private and never compared
     private record Page<T>(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {}
 
-    /** Creates an empty training set. */
     public BlockTraining(TreeSpec first, TreeSpec second, long seed) {
         this.firstSpec = first;
         this.secondSpec = second;
@@ -82,9 +81,8 @@ public final class BlockTraining<T> {
             sample(page, page.rows.secondStage(unseen), hard, table, random);
         }
         Map<String, String> entries = new TreeMap<>(manifest);
-        entries.put(
-                "pages",
-                String.valueOf(train.stream().map(Page::source).distinct().count()));
+        long sources = train.stream().map(Page::source).distinct().count();
+        entries.put("pages", String.valueOf(sources));
         entries.put("sites", String.valueOf(sites.size()));
         entries.put("seed", String.valueOf(seed));
         entries.put("first stage", firstSpec.toString());

@@ -68,9 +68,9 @@ public final class MarkupTraining {
                         };
                 add(page, rows.variant(keep, kind == 0), story, i -> ignored[i] ? 0 : 0.5, keep);
             } else if (kind > 3) {
-                synthetic
-                        .change(page, IntStream.of(body).mapToObj(texts::get).toList())
-                        .ifPresent(changed -> add(page, changed));
+                List<String> paragraphs =
+                        IntStream.of(body).mapToObj(texts::get).toList();
+                synthetic.change(page, paragraphs).ifPresent(changed -> add(page, changed));
             }
         }
     }
@@ -106,11 +106,8 @@ public final class MarkupTraining {
                 .filter(i -> ignored[i] || (story[i] && !open.isEmpty()))
                 .forEach(i -> open.remove(WordGrams.spaced(blocks.get(i))));
         for (int i = 0; i < story.length; i++) {
-            ignored[i] = !story[i]
-                    && (ignored[i]
-                            || (!open.isEmpty()
-                                    && rows.length(i) >= SHORTEST_EXTRA
-                                    && open.remove(WordGrams.spaced(blocks.get(i)))));
+            boolean mayBeOpen = !open.isEmpty() && rows.length(i) >= SHORTEST_EXTRA;
+            ignored[i] = !story[i] && (ignored[i] || (mayBeOpen && open.remove(WordGrams.spaced(blocks.get(i)))));
         }
         return ignored;
     }

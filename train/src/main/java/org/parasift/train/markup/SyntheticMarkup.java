@@ -92,10 +92,9 @@ final class SyntheticMarkup {
         String name = pick("footnote|endnote|reference|note|fn|source|citation|x1");
         String box = pick("div|div|section|aside|footer");
         StringBuilder notes = new StringBuilder("<" + box + " class=" + pick("|article-|report-|post-") + name + "s>");
-        notes.append(
-                random.nextInt(3) == 0
-                        ? ""
-                        : heading(open(pick("Notes|Endnotes|Footnotes|References|Sources|Anmerkungen"))));
+        if (random.nextInt(3) > 0) {
+            notes.append(heading(open(pick("Notes|Endnotes|Footnotes|References|Sources|Anmerkungen"))));
+        }
         notes.append(item.startsWith("<li") ? "<ol>" : "");
         for (int n = 1; n <= places.length; n++) {
             notes.append(item.replace("@i", id + n)

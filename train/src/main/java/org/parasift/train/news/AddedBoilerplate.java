@@ -51,9 +51,8 @@ final class AddedBoilerplate extends DraftEditor {
 
     void addNotices() {
         for (int left = 1 + random.nextInt(2); left > 0; left--) {
-            parts.add(
-                    random.nextInt(4) > 0 ? parts.size() : random.nextInt(parts.size()),
-                    SyntheticParagraph.spam(draft.pool.notice(), NOTICE));
+            int at = random.nextInt(4) > 0 ? parts.size() : random.nextInt(parts.size());
+            parts.add(at, spam(draft.pool.notice(), NOTICE));
         }
     }
 
@@ -94,11 +93,10 @@ final class AddedBoilerplate extends DraftEditor {
         int story = parts.size();
         boolean scattered = !ofStory && random.nextBoolean();
         for (int copy = 0, copies = 3 + random.nextInt(random.nextBoolean() ? 5 : 40); copy < copies; copy++) {
-            parts.addAll(
-                    scattered ? Math.max(1, story - copy) : parts.size(),
-                    copy == 0 && !ofStory
-                            ? block.stream().map(line -> added(line.text())).toList()
-                            : block);
+            List<SyntheticParagraph> lines = copy == 0 && !ofStory
+                    ? block.stream().map(line -> added(line.text())).toList()
+                    : block;
+            parts.addAll(scattered ? Math.max(1, story - copy) : parts.size(), lines);
         }
     }
 
@@ -111,17 +109,14 @@ final class AddedBoilerplate extends DraftEditor {
             parts.add(spam(draft.draw("error-titles")));
         }
         for (int left = random.nextInt(5) + (parts.isEmpty() ? 1 : 0); left > 0; left--) {
-            parts.add(spam(
-                    random.nextBoolean()
-                            ? draft.pool.written(WrittenTexts.ERRORS, "error-lines")
-                            : draft.draw("error-lines")
-                                    + (random.nextBoolean() ? "" : " " + draft.draw("error-lines"))));
+            boolean written = random.nextBoolean();
+            String line = written ? draft.pool.written(WrittenTexts.ERRORS, "error-lines") : draft.draw("error-lines");
+            parts.add(spam(written || random.nextBoolean() ? line : line + " " + draft.draw("error-lines")));
         }
         // Real error pages also have lines that the templates do not cover.
         if (parts.size() > 2 && random.nextBoolean()) {
-            parts.add(
-                    1 + random.nextInt(parts.size()),
-                    spam(draft.draw(random.nextBoolean() ? "questions" : "opinions")));
+            int at = 1 + random.nextInt(parts.size());
+            parts.add(at, spam(draft.draw(random.nextBoolean() ? "questions" : "opinions")));
         }
         parts.replaceAll(DraftArticle::focus);
     }

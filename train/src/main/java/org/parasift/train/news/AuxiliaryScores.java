@@ -41,7 +41,7 @@ final class AuxiliaryScores {
     /** Fits the scores, in the order of {@link #NAMES}, on data without Markdown syntax. */
     static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, long seed) {
         Set<String> seen = new HashSet<>();
-        List<Example> all = Stream.concat(data.labelled().stream(), data.pages().stream())
+        List<Example> all = data.rows().stream()
                 .filter(row -> row.sure() == Sure.YES && !WrittenTexts.isWritten(row) && seen.add(row.text()))
                 .toList();
         List<Example> story = sample(all, row -> !NewsData.isSpam(row), STORY_SAMPLE);
@@ -88,11 +88,7 @@ final class AuxiliaryScores {
     }
 
     private static List<Example> sample(List<Example> from, Predicate<Example> wanted, int step) {
-        List<Example> matching = from.stream().filter(wanted).toList();
-        return IntStream.range(0, matching.size())
-                .filter(i -> i % step == 0)
-                .mapToObj(matching::get)
-                .toList();
+        return NewsData.everyNth(from.stream().filter(wanted).toList(), 0, step);
     }
 
     private List<Example> drawn(String list, int count) {

@@ -44,7 +44,6 @@ public final class BuiltInTraining {
      * @param scores metrics over the articles that were not selected for their content
      */
     public record Result(Model model, List<Prediction> heldOut, Scores scores) {
-        /** Copies the predictions. */
         public Result {
             heldOut = List.copyOf(heldOut);
         }
@@ -68,11 +67,9 @@ public final class BuiltInTraining {
                 .predict(bySite, NewsDecisions.ofBuiltIn(bySite))
                 .forEach((set, rows) -> {
                     Scores scores = Scores.of(NewsData.LABELS, rows, seed);
-                    String metrics = String.format(
-                            Locale.ROOT,
-                            "spam F1 %.3f, on-topic recall %.4f",
-                            scores.label(NewsData.SPAM).f1(),
-                            scores.kept());
+                    double f1 = scores.label(NewsData.SPAM).f1();
+                    String metrics =
+                            String.format(Locale.ROOT, "spam F1 %.3f, on-topic recall %.4f", f1, scores.kept());
                     manifest.put("scores.set." + set.replace(' ', '-'), metrics);
                     progress.accept("held-out sites, " + set + ": " + metrics);
                 });
@@ -159,17 +156,12 @@ public final class BuiltInTraining {
     private static Result finish(CrossValidation bySite, Model whole, NewsSettings settings, long seed) {
         NewsData data = bySite.folds().data();
         NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite);
-        List<Prediction> heldOut =
-                bySite.predictions().stream().map(decisions::applyTo).toList();
-        List<Prediction> unselected = NewsDecisions.unselected(bySite).stream()
-                .map(decisions::applyTo)
-                .toList();
-        Scores scores = Scores.of(NewsData.LABELS, unselected, seed);
+        Scores scores = Scores.of(NewsData.LABELS, decisions.calibrate(NewsDecisions.unselected(bySite)), seed);
         Model model = decisions
                 .applyTo(whole)
                 .withManifest(manifest(data, settings, scores, seed))
                 .withGolden(Fitter.GOLDEN);
-        return new Result(model, heldOut, scores);
+        return new Result(model, decisions.calibrate(bySite.predictions()), scores);
     }
 
     private static Map<String, String> manifest(NewsData data, NewsSettings settings, Scores scores, long seed) {
@@ -179,9 +171,8 @@ public final class BuiltInTraining {
         manifest.put("data.pages.counted", NewsManifest.counted(data.pages()));
         manifest.put("recipe", settings.recipe().toString());
         manifest.put("scores.averagePrecision", NewsManifest.figure(scores.averagePrecision()));
-        manifest.put(
-                "scores.f1." + NewsData.SPAM,
-                NewsManifest.figure(scores.label(NewsData.SPAM).f1()));
+        double f1 = scores.label(NewsData.SPAM).f1();
+        manifest.put("scores.f1." + NewsData.SPAM, NewsManifest.figure(f1));
         manifest.put("scores.heldOut", "site, " + FOLDS + " folds, any topic, randomly selected articles");
         manifest.put("scores.kept", NewsManifest.figure(scores.kept()));
         manifest.put("trainer", settings.trees().toString());

@@ -46,9 +46,13 @@ final class ContextTable {
 
     private static final float WEIGHT_OF_WEB_PROSE = 0.05f;
 
+    /** The rows that separate boilerplate from the story. */
+    final ColumnTable siteSpam;
+
+    /** The rows that separate unrelated text from the story. */
+    final ColumnTable foreignProse;
+
     private final ContextRows context;
-    private final ColumnTable siteSpam;
-    private final ColumnTable foreignProse;
     private final int firstScore;
     private final int firstForeign;
     private final SplittableRandom random;
@@ -62,16 +66,6 @@ final class ContextTable {
         foreignProse = new ColumnTable(columns, HIDDEN_FROM_FOREIGN);
         firstScore = columns.indexOf(ContextRows.FIRST_SCORE);
         firstForeign = columns.indexOf(ContextRows.FIRST_FOREIGN_SCORE);
-    }
-
-    /** Returns the rows that separate boilerplate from the story. */
-    ColumnTable siteSpam() {
-        return siteSpam;
-    }
-
-    /** Returns the rows that separate unrelated text from the story. */
-    ColumnTable foreignProse() {
-        return foreignProse;
     }
 
     /** Adds labelled articles. */
@@ -96,14 +90,16 @@ final class ContextTable {
 
     private void add(List<Example> rows, ToDoubleFunction<Example> weight, float ownWeight, boolean spliced) {
         for (List<Example> article : Example.byArticle(rows).values()) {
-            double balance = balance(article);
+            List<Example> counted = article.stream().filter(Example::counts).toList();
+            long spamLines = counted.stream().filter(NewsData::isSpam).count();
+            double spamPerStory = spamLines / (double) Math.max(1, counted.size() - spamLines);
+            double balance = Math.max(1, Math.min(MAX_BALANCE, spamPerStory));
             context.open(article.get(0).article());
             // Joined lines are one training row, which is on-topic if any of them is.
             Map<Integer, Example> joined = new LinkedHashMap<>();
-            article.stream()
-                    .filter(Example::counts)
-                    .forEach(row -> joined.merge(
-                            context.group(row.paragraph()), row, (old, next) -> NewsData.isSpam(old) ? next : old));
+            for (Example row : counted) {
+                joined.merge(context.group(row.paragraph()), row, (old, next) -> NewsData.isSpam(old) ? next : old);
+            }
             for (Example row : joined.values()) {
                 float[] numbers = context.row(row.paragraph());
                 boolean spam = NewsData.isSpam(row);
@@ -123,15 +119,5 @@ final class ContextTable {
         if (random.nextDouble() * minWeight < weight) {
             table.add(row, spam, (float) Math.max(weight, minWeight));
         }
-    }
-
-    /** Returns the weight of an article's story lines. */
-    private static double balance(List<Example> article) {
-        long spam = article.stream()
-                .filter(Example::counts)
-                .filter(NewsData::isSpam)
-                .count();
-        long story = article.stream().filter(Example::counts).count() - spam;
-        return Math.max(1, Math.min(MAX_BALANCE, spam / (double) Math.max(1, story)));
     }
 }

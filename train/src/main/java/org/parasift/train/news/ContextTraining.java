@@ -1,6 +1,5 @@
 package org.parasift.train.news;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -9,8 +8,8 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
 import org.parasift.train.corpus.Example;
@@ -65,8 +64,7 @@ public final class ContextTraining {
         this.columns = first.models().get(0).secondColumns();
         NewsFolds folds = first.folds();
         NewsData labelled = folds.data().withoutWebPages();
-        SiteWeights sites = new SiteWeights(Stream.concat(labelled.labelled().stream(), labelled.pages().stream())
-                .toList());
+        SiteWeights sites = new SiteWeights(labelled.rows());
         SiteWeights webSites = new SiteWeights(folds.data().pages());
         tables = IntStream.range(0, folds.folds())
                 .parallel()
@@ -102,7 +100,9 @@ public final class ContextTraining {
         List<Fitted> fitted = all.subList(1, all.size());
         base = new double[] {NEVER, 0};
         base = new double[] {0, -bar(heldOut(fitted, Model::anySubject))};
-        base[0] = NewsDecisions.shift(heldOut(fitted, Model::anySubject));
+        Calibration.Platt platt =
+                NewsDecisions.of(heldOut(fitted, Model::anySubject)).calibration();
+        base[0] = platt.intercept() / platt.slope();
         return heldOut(fitted, model -> model);
     }
 
@@ -117,12 +117,11 @@ public final class ContextTraining {
     }
 
     private CrossValidation heldOut(List<Fitted> fitted, UnaryOperator<Model> form) {
-        return CrossValidation.of(
-                first.folds(),
-                IntStream.range(0, fitted.size())
-                        .mapToObj(fold -> first.models().get(fold).withSecondTrees(trees(fitted.get(fold))))
-                        .map(form)
-                        .toList());
+        List<Model> models = IntStream.range(0, fitted.size())
+                .mapToObj(fold -> first.models().get(fold).withSecondTrees(trees(fitted.get(fold))))
+                .map(form)
+                .toList();
+        return CrossValidation.of(first.folds(), models);
     }
 
     /** {@return the trees trained on all folds, with the offsets that {@link #heldOut} found} */
@@ -139,8 +138,8 @@ public final class ContextTraining {
 
     private Fitted fit(int without) {
         return new Fitted(
-                fit(without, ContextTable::siteSpam, SITE_SPAM),
-                fit(without, ContextTable::foreignProse, FOREIGN_PROSE));
+                fit(without, table -> table.siteSpam, SITE_SPAM),
+                fit(without, table -> table.foreignProse, FOREIGN_PROSE));
     }
 
     private Trees fit(int without, Function<ContextTable, ColumnTable> part, TreeSpec spec) {
@@ -157,13 +156,10 @@ public final class ContextTraining {
     private void addSynthetic(ContextTable table, int fold) {
         NewsFolds folds = first.folds();
         NewsData all = folds.data();
-        List<String> titles = new ArrayList<>();
-        for (int i = 2; i < all.headlines().size(); i += TextScoreTraining.HEADLINE_SHARE) {
-            titles.add(all.headlines().get(i));
-        }
+        List<String> titles = NewsData.everyNth(all.headlines(), 2, TextScoreTraining.HEADLINE_SHARE);
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), folds.raw(fold), titles);
         SplicingPool pool = SplicingPool.of(held);
-        List<String> siteLines = Stream.concat(held.labelled().stream(), held.pages().stream())
+        List<String> siteLines = held.rows().stream()
                 .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
                 .map(Example::text)
                 .distinct()

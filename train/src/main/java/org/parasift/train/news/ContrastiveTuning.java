@@ -2,9 +2,12 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.parasift.features.Lexicon;
 
 /**
@@ -45,8 +48,7 @@ final class ContrastiveTuning {
     private final SplittableRandom random;
     private final float[][] gradients;
     private final float[][] squares;
-    private final boolean[] touched;
-    private final List<Integer> touchedWords = new ArrayList<>();
+    private final BitSet touched = new BitSet();
 
     private ContrastiveTuning(int[][][] articles, float[][] vectors, long seed) {
         this.articles = articles;
@@ -58,7 +60,6 @@ final class ContrastiveTuning {
         for (float[] row : squares) {
             Arrays.fill(row, FIRST_SQUARE);
         }
-        this.touched = new boolean[vectors.length];
     }
 
     /**
@@ -106,20 +107,16 @@ final class ContrastiveTuning {
     }
 
     private int[] randomArticles(int count) {
-        int[] batch = new int[count];
-        for (int i = 0; i < count; i++) {
-            batch[i] = random.nextInt(articles.length);
-        }
-        return batch;
+        return IntStream.range(0, count)
+                .map(i -> random.nextInt(articles.length))
+                .toArray();
     }
 
     /** Returns the nearest neighbours of one article within a random sample. */
     private int[] nearestArticles(float[][] directions) {
         float[] centre = directions[random.nextInt(articles.length)];
-        int[] candidates = Arrays.stream(randomArticles(CANDIDATES * BATCH))
-                .sorted()
-                .distinct()
-                .toArray();
+        int[] candidates =
+                Arrays.stream(randomArticles(CANDIDATES * BATCH)).distinct().toArray();
         float[] cosines = new float[articles.length];
         for (int candidate : candidates) {
             cosines[candidate] = Lexicon.dot(directions[candidate], centre);
@@ -137,7 +134,7 @@ final class ContrastiveTuning {
     private float[][] directions() {
         float[][] directions = new float[articles.length][dimensions];
         for (int a = 0; a < articles.length; a++) {
-            normalize(sum(articles[a], directions[a]));
+            embed(articles[a], directions[a]);
         }
         return directions;
     }
@@ -185,21 +182,12 @@ final class ContrastiveTuning {
 
     /** Samples an article's other paragraphs. */
     private int[][] others(int[][] article, int own) {
-        int[][] others = new int[article.length - 1][];
-        System.arraycopy(article, 0, others, 0, own);
-        System.arraycopy(article, own + 1, others, own, others.length - own);
-        int count = Math.min(MAX_OTHERS, others.length);
-        for (int i = 0; i < count && count < others.length; i++) {
-            int other = i + random.nextInt(others.length - i);
-            int[] kept = others[other];
-            others[other] = others[i];
-            others[i] = kept;
+        List<int[]> others = new ArrayList<>(Arrays.asList(article));
+        others.remove(own);
+        for (int i = 0; i < MAX_OTHERS && others.size() > MAX_OTHERS; i++) {
+            Collections.swap(others, i, i + random.nextInt(others.size() - i));
         }
-        int[][] seen = new int[count][];
-        for (int i = 0; i < count; i++) {
-            seen[i] = seen(others[i]);
-        }
-        return seen;
+        return others.stream().limit(MAX_OTHERS).map(this::seen).toArray(int[][]::new);
     }
 
     private int[] seen(int[] words) {
@@ -214,7 +202,7 @@ final class ContrastiveTuning {
 
     /** Takes one AdaGrad step. */
     private void step(float rate) {
-        for (int word : touchedWords) {
+        for (int word = touched.nextSetBit(0); word >= 0; word = touched.nextSetBit(word + 1)) {
             float[] vector = vectors[word];
             float[] gradient = gradients[word];
             float[] square = squares[word];
@@ -223,25 +211,20 @@ final class ContrastiveTuning {
                 vector[d] -= rate * gradient[d] / (float) Math.sqrt(square[d]);
             }
             Arrays.fill(gradient, 0);
-            touched[word] = false;
         }
-        touchedWords.clear();
+        touched.clear();
     }
 
-    private float[] sum(int[][] paragraphs, float[] into) {
+    /** Writes the sum of a text's word vectors, scaled to unit length, and returns its length before scaling. */
+    private float embed(int[][] paragraphs, float[] into) {
         for (int[] words : paragraphs) {
             for (int word : words) {
                 add(1, vectors[word], into);
             }
         }
-        return into;
-    }
-
-    /** Scales a vector to unit length and returns its previous length. */
-    private static float normalize(float[] vector) {
-        float length = (float) Math.sqrt(Lexicon.dot(vector, vector)) + SHORTEST;
-        for (int d = 0; d < vector.length; d++) {
-            vector[d] /= length;
+        float length = (float) Math.sqrt(Lexicon.dot(into, into)) + SHORTEST;
+        for (int d = 0; d < into.length; d++) {
+            into[d] /= length;
         }
         return length;
     }
@@ -270,7 +253,7 @@ final class ContrastiveTuning {
 
         void set(int text, int[][] itsWords) {
             words[text] = itsWords;
-            lengths[text] = normalize(sum(itsWords, directions[text]));
+            lengths[text] = embed(itsWords, directions[text]);
         }
 
         /** Adds the slopes to the gradients of the words; what is along the direction changes the length only, and so no cosine. */
@@ -281,10 +264,7 @@ final class ContrastiveTuning {
                 for (int[] paragraph : words[text]) {
                     for (int word : paragraph) {
                         add(1 / lengths[text], slope, gradients[word]);
-                        if (!touched[word]) {
-                            touched[word] = true;
-                            touchedWords.add(word);
-                        }
+                        touched.set(word);
                     }
                 }
             }

@@ -39,15 +39,11 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
 
     /** Scores models that are already trained, one per fold. */
     public static CrossValidation of(NewsFolds folds, List<Model> models) {
-        List<Prediction> predictions = new CrossValidator(1)
-                .predictions(
-                        folds.folds(),
-                        fold -> CrossValidator.Fold.of(
-                                models.get(fold),
-                                NewsData.LABELS,
-                                folds.labelled(fold).stream()
-                                        .filter(Example::counts)
-                                        .toList()));
+        List<Prediction> predictions = new CrossValidator(1).predictions(folds.folds(), fold -> {
+            List<Example> test =
+                    folds.labelled(fold).stream().filter(Example::counts).toList();
+            return CrossValidator.Fold.of(models.get(fold), NewsData.LABELS, test);
+        });
         return new CrossValidation(
                 folds, models.stream().map(ParagraphClassifier::of).toList(), predictions);
     }
@@ -72,21 +68,17 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
         LineMemory lines = StoryLines.recurring(folds.data().raw().stream()
                 .collect(groupingBy(
                         RawArticle::site, mapping(raw -> StoryLines.of(raw.article(), page, tokenizer), toList()))));
-        return of(
-                folds,
-                models().stream()
-                        .map(model -> model.with(model.knowledge().adding(lines)))
-                        .toList());
+        List<Model> remembering = models().stream()
+                .map(model -> model.with(model.knowledge().adding(lines)))
+                .toList();
+        return of(folds, remembering);
     }
 
     /** Returns a copy with only the predictions for the selected rows. */
     public CrossValidation where(Predicate<Example> wanted) {
-        return new CrossValidation(
-                folds,
-                classifiers,
-                predictions.stream()
-                        .filter(prediction -> wanted.test(prediction.example()))
-                        .toList());
+        List<Prediction> selected =
+                predictions.stream().filter(row -> wanted.test(row.example())).toList();
+        return new CrossValidation(folds, classifiers, selected);
     }
 
     /** Returns the classifier that was not trained on a labelled row. */

@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +37,7 @@ final class LexiconLearner {
         }
         long[] keys = frequency.entrySet().stream()
                 .filter(entry -> entry.getValue() >= MIN_ARTICLES)
-                .sorted(Comparator.comparingInt((Map.Entry<Long, Integer> entry) -> -entry.getValue())
-                        .thenComparing(Map.Entry::getKey))
+                .sorted(Map.Entry.<Long, Integer>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
                 .limit(words)
                 .mapToLong(Map.Entry::getKey)
                 .sorted()

@@ -1,6 +1,5 @@
 package org.parasift.train.news;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.DecisionPolicy;
@@ -48,8 +47,8 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
             truth[i] = NewsData.isSpam(heldOut.get(i).example());
         }
         Calibration.Platt calibration = PlattScaling.fit(margin, truth);
-        List<Prediction> calibrated = new ArrayList<>();
-        heldOut.forEach(prediction -> calibrated.add(calibrated(prediction, calibration)));
+        List<Prediction> calibrated =
+                heldOut.stream().map(row -> calibrated(row, calibration)).toList();
         // A paragraph that is more probably on-topic is never dropped, even if the recall would allow it.
         double drop = Math.max(EVEN, Tuning.thresholdByRow(NewsData.LABELS, calibrated, new Tuning.MinKept(KEPT)));
         return new NewsDecisions(calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, drop));
@@ -59,18 +58,9 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
     public static NewsDecisions ofBuiltIn(CrossValidation heldOut) {
         List<Prediction> rows = unselected(heldOut);
         NewsDecisions usual = of(rows);
-        double drop = Scores.thresholdKeeping(
-                NewsData.LABELS, rows.stream().map(usual::applyTo).toList(), BUILT_IN_KEPT);
-        return new NewsDecisions(
-                usual.calibration,
-                new DecisionPolicy(
-                        NewsData.SPAM, REVIEW, Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000));
-    }
-
-    /** Returns the offset of uncalibrated log-odds that makes 0 an even chance. */
-    static double shift(CrossValidation heldOut) {
-        Calibration.Platt platt = of(heldOut).calibration();
-        return platt.intercept() / platt.slope();
+        double drop = Scores.thresholdKeeping(NewsData.LABELS, usual.calibrate(rows), BUILT_IN_KEPT);
+        double rounded = Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000;
+        return new NewsDecisions(usual.calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, rounded));
     }
 
     /** Returns a model with this calibration and these thresholds. */
@@ -81,6 +71,10 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
     /** Calibrates a prediction and gives it the more probable label. */
     public Prediction applyTo(Prediction prediction) {
         return calibrated(prediction, calibration);
+    }
+
+    List<Prediction> calibrate(List<Prediction> predictions) {
+        return predictions.stream().map(this::applyTo).toList();
     }
 
     static double logOdds(double probability) {

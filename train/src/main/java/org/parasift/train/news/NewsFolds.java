@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -21,7 +20,6 @@ import org.parasift.train.corpus.Example;
  * Near-duplicates of a held-out labelled article are never trained on, whatever their site. Deterministic.
  */
 public final class NewsFolds {
-    private final String name;
     private final NewsData data;
     private final boolean sites;
     private final Map<String, Integer> foldOf;
@@ -29,8 +27,7 @@ public final class NewsFolds {
     /** The unlabelled articles that can be held out. */
     private final List<RawArticle> raw;
 
-    private NewsFolds(String name, NewsData data, boolean sites, int folds, long seed) {
-        this.name = name;
+    private NewsFolds(NewsData data, boolean sites, int folds, long seed) {
         this.data = data;
         this.sites = sites;
         this.folds = folds;
@@ -40,17 +37,17 @@ public final class NewsFolds {
 
     /** Creates two or more folds by cluster of near-duplicates. */
     public static NewsFolds byArticle(NewsData data, int folds, long seed) {
-        return new NewsFolds("article", data, false, folds, seed);
+        return new NewsFolds(data, false, folds, seed);
     }
 
     /** Creates two or more folds by site. Articles of unknown sites count as one site. */
     public static NewsFolds bySite(NewsData data, int folds, long seed) {
-        return new NewsFolds("site", data, true, folds, seed);
+        return new NewsFolds(data, true, folds, seed);
     }
 
     /** Returns the held-out unit: {@code "article"} or {@code "site"}. */
     public String name() {
-        return name;
+        return sites ? "site" : "article";
     }
 
     public NewsData data() {
@@ -132,7 +129,7 @@ public final class NewsFolds {
         int[] filledRows = new int[folds];
         int[] filledArticles = new int[folds];
         int[] filledLines = new int[folds];
-        Map<String, Integer> dealt = new LinkedHashMap<>();
+        Map<String, Integer> dealt = new HashMap<>();
         for (String group : order) {
             int[] filled =
                     rows.containsKey(group) ? filledRows : articles.containsKey(group) ? filledArticles : filledLines;

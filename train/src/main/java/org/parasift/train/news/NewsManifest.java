@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sketches;
@@ -22,9 +21,7 @@ final class NewsManifest {
         manifest.put("data.articles", Integer.toString(articles(data.labelled()).size()));
         manifest.put("data.counted", counted(data.labelled()));
         manifest.put("data.raw", Integer.toString(data.raw().size()));
-        List<Example> known =
-                Stream.concat(data.labelled().stream(), data.pages().stream()).toList();
-        manifest.put(Evaluation.SKETCHES, Sketches.of(articles(known)).toString());
+        manifest.put(Evaluation.SKETCHES, Sketches.of(articles(data.rows())).toString());
         manifest.put("seed", Long.toString(seed));
         manifest.put("settings", settings.toString());
         return manifest;

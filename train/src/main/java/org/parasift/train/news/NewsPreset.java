@@ -56,7 +56,6 @@ public final class NewsPreset {
      * @param model the model fitted on all data and calibrated on the last cross-validation
      */
     public record Result(List<Part> parts, Model model) {
-        /** Copies the list. */
         public Result {
             parts = List.copyOf(parts);
         }
@@ -83,17 +82,18 @@ public final class NewsPreset {
         Map<String, Integer> clusters = NewsData.clusters(corpus.examples(), List.of(), titled);
         NewsData data = new NewsData(
                 corpus.examples(), List.of(), titled, List.of(), Set.of(), clusters, Set.of(), corpus.hashes());
-        List<CrossValidation> heldOut = new ArrayList<>();
-        heldOut.add(heldOut(NewsFolds.byArticle(data, FOLDS, seed), seed, progress));
+        List<NewsFolds> splits = new ArrayList<>(List.of(NewsFolds.byArticle(data, FOLDS, seed)));
         if (data.sites().size() >= FOLDS) {
-            heldOut.add(heldOut(NewsFolds.bySite(data, FOLDS, seed), seed, progress));
+            splits.add(NewsFolds.bySite(data, FOLDS, seed));
         }
+        List<CrossValidation> heldOut = splits.stream()
+                .map(folds -> CrossValidation.fit(folds, part -> fit(part, seed), 1, progress))
+                .toList();
         NewsDecisions decisions = new NewsDecisions(
                 NewsDecisions.of(heldOut.get(heldOut.size() - 1)).calibration(), POLICY);
         List<Part> parts = new ArrayList<>();
         for (CrossValidation part : heldOut) {
-            List<Prediction> calibrated =
-                    part.predictions().stream().map(decisions::applyTo).toList();
+            List<Prediction> calibrated = decisions.calibrate(part.predictions());
             parts.add(new Part(
                     part.folds().name(), Evaluation.of(NewsData.LABELS, corpus, calibrated, List.of(), POLICY)));
         }
@@ -118,11 +118,8 @@ public final class NewsPreset {
                     MIN_ARTICLES + " articles and " + MIN_SPAM + " spam paragraphs or more; 'adapt' needs fewer");
         }
         if (unlabelled.size() < MIN_UNLABELLED) {
-            throw new InputException(
-                    "--unlabelled",
-                    0,
-                    unlabelled.size() + " articles",
-                    MIN_UNLABELLED + " or more; 'adapt' needs fewer");
+            String expected = MIN_UNLABELLED + " or more; 'adapt' needs fewer";
+            throw new InputException("--unlabelled", 0, unlabelled.size() + " articles", expected);
         }
     }
 
@@ -131,10 +128,6 @@ public final class NewsPreset {
         String first = raw.article().text(0);
         boolean stays = !raw.title().isEmpty() || Sentences.ends(first) || Sentences.words(first) > LONGEST_TITLE;
         return stays ? raw : raw.titled(first);
-    }
-
-    private static CrossValidation heldOut(NewsFolds folds, long seed, Consumer<String> progress) {
-        return CrossValidation.fit(folds, part -> fit(part, seed), 1, progress);
     }
 
     /** Fits the model; with few sites, each article counts as a site of its own, so that all folds have enough data. */

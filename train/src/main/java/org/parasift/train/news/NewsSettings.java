@@ -229,8 +229,7 @@ public record NewsSettings(
                 new Passages(),
                 textScores(),
                 new SiteMemory())) {
-            String line = family.line();
-            String name = line.contains(" ") ? line.substring(0, line.indexOf(' ')) : line;
+            String name = family.line().split(" ", 2)[0];
             if (!leftOut.contains(name) && (memory || !(family instanceof SiteMemory))) {
                 families.add(family);
             }

@@ -95,23 +95,19 @@ public final class NewsTrainer {
             // Rows get text scores that were trained without their site; others would be too good, and trees would
             // overfit.
             FeatureExtractor extractor = recipe.compile(known.growing().with(texts.without(fold)));
-            List<Example> labelled = ofFold(fold, data.labelled());
-            List<Example> pages = ofFold(fold, data.pages());
             List<Example> splices = ofFold(fold, synthetic);
-            add(siteSpam, labelled, sites::of, extractor);
-            add(siteSpam, pages, row -> 1, extractor);
+            add(siteSpam, ofFold(fold, data.labelled()), sites::of, extractor);
+            add(siteSpam, ofFold(fold, data.pages()), row -> 1, extractor);
             add(siteSpam, first(splices, settings.splices()), row -> weight(row.kind(), settings), extractor);
-            settings.foreign().ifPresent(how -> {
-                add(foreignProse, labelled, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
-                add(foreignProse, pages, row -> NewsData.isSpam(row) ? 0 : 1, extractor);
-                add(
-                        foreignProse,
-                        first(splices, how.splices()),
-                        row -> NewsData.isSpam(row) && !row.kind().equals(SyntheticArticles.BLURB) ? 0 : how.weight(),
-                        extractor);
-            });
+            if (settings.foreign().isPresent()) {
+                Foreign how = settings.foreign().get();
+                add(foreignProse, ofFold(fold, data.rows()), row -> NewsData.isSpam(row) ? 0 : 1, extractor);
+                ToDoubleFunction<Example> weight =
+                        row -> NewsData.isSpam(row) && !row.kind().equals(SyntheticArticles.BLURB) ? 0 : how.weight();
+                add(foreignProse, first(splices, how.splices()), weight, extractor);
+            }
             add(subjects, ofFold(fold, bySubject), row -> 1, extractor);
-            add(subjects, ofFold(fold, texts.otherPages()), row -> 1, extractor);
+            add(subjects, ofFold(fold, texts.otherPages), row -> 1, extractor);
         }
 
         Knowledge knowledge = known.serving().with(texts.without(-1));

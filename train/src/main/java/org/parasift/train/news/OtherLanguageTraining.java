@@ -65,11 +65,7 @@ public final class OtherLanguageTraining {
                 return this;
             }
             int end = Math.min(rows.size(), story[story.length - 1] + 1 + margin);
-            return with(parts().subList(Math.max(0, story[0] - margin), end));
-        }
-
-        private List<SyntheticParagraph> parts() {
-            return rows.stream().map(SyntheticParagraph::of).toList();
+            return with(SyntheticParagraph.of(rows.subList(Math.max(0, story[0] - margin), end)));
         }
 
         private Text with(List<SyntheticParagraph> parts) {
@@ -144,8 +140,8 @@ public final class OtherLanguageTraining {
 
     private void addEnglish(Text text, double weight) {
         int shift = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(25);
-        List<SyntheticParagraph> parts = text.parts().stream()
-                .map(part -> part.withText(scrambled(part.text(), shift)))
+        List<SyntheticParagraph> parts = text.rows.stream()
+                .map(row -> SyntheticParagraph.of(row).withText(scrambled(row.text(), shift)))
                 .toList();
         add(text.with(parts), weight);
     }
@@ -167,11 +163,10 @@ public final class OtherLanguageTraining {
         addAsItIs(text, weight);
         if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(6) == 0) {
             Pattern line = Pattern.compile("(?s).{1," + (30 + random.nextInt(50)) + "}(?: |$)|.{1,40}");
-            addAsItIs(
-                    text.with(text.parts().stream()
-                            .flatMap(part -> wrapped(part, line))
-                            .toList()),
-                    weight / 4);
+            List<SyntheticParagraph> lines = text.rows.stream()
+                    .flatMap(row -> wrapped(SyntheticParagraph.of(row), line))
+                    .toList();
+            addAsItIs(text.with(lines), weight / 4);
         }
     }
 

@@ -21,12 +21,10 @@ final class PmiMatrix {
     private static final int GAP = -1;
 
     private final int[] text;
-    /** The positions of all words, grouped by word; see {@link #first}. */
-    private final int[] positions;
+    /** The positions of each word in the text. */
+    private final int[][] positions;
 
-    private final int[] first;
     private final int[] times;
-
     private final int[] near;
     private int size;
 
@@ -36,24 +34,18 @@ final class PmiMatrix {
                 .mapToLong(paragraph -> paragraph.length)
                 .sum();
         int step = (int) (length / MAX_WORDS) + 1;
-        text = IntStream.range(0, articles.size())
-                .filter(article -> article % step == 0)
-                .mapToObj(articles::get)
+        text = NewsData.everyNth(articles, 0, step).stream()
                 .flatMap(Arrays::stream)
                 .flatMapToInt(paragraph -> IntStream.concat(IntStream.of(GAP), Arrays.stream(paragraph)))
                 .toArray();
-        first = new int[words + 1];
-        for (int word : text) {
-            first[word + 1] += word == GAP ? 0 : 1;
-        }
-        for (int word = 0; word < words; word++) {
-            first[word + 1] += first[word];
-        }
-        positions = new int[first[words]];
-        int[] next = first.clone();
+        int[] frequency = new int[words];
+        Arrays.stream(text).filter(word -> word != GAP).forEach(word -> frequency[word]++);
+        positions = Arrays.stream(frequency).mapToObj(int[]::new).toArray(int[][]::new);
+        int[] filled = new int[words];
         for (int position = 0; position < text.length; position++) {
-            if (text[position] != GAP) {
-                positions[next[text[position]]++] = position;
+            int word = text[position];
+            if (word != GAP) {
+                positions[word][filled[word]++] = position;
             }
         }
         times = new int[words];
@@ -99,9 +91,9 @@ final class PmiMatrix {
         while (size > 0) {
             times[near[--size]] = 0;
         }
-        for (int i = first[word]; i < first[word + 1]; i++) {
-            count(word, positions[i], -1);
-            count(word, positions[i], 1);
+        for (int position : positions[word]) {
+            count(word, position, -1);
+            count(word, position, 1);
         }
     }
 

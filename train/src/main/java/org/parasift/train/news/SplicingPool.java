@@ -51,9 +51,7 @@ public record SplicingPool(
                 .map(RawArticle::title)
                 .filter(title -> Sentences.words(title) >= MIN_TITLE_WORDS)
                 .forEach(titles::add);
-        for (int i = 1; i < data.headlines().size(); i += TextScoreTraining.HEADLINE_SHARE) {
-            titles.add(data.headlines().get(i));
-        }
+        titles.addAll(NewsData.everyNth(data.headlines(), 1, TextScoreTraining.HEADLINE_SHARE));
         return new SplicingPool(
                 articles(Stream.concat(alike.stream(), labelled), data),
                 articles(alike.stream(), data),

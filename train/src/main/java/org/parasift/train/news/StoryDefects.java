@@ -31,10 +31,9 @@ final class StoryDefects extends DraftEditor {
     void attachBoilerplate() {
         int p = random.nextInt(3) > 0 ? parts.size() - 1 : random.nextInt(parts.size());
         if (draft.isOwnProse(p)) {
-            String first = Sentences.of(parts.get(p).text()).get(0);
-            String text = random.nextBoolean() && Sentences.isProse(first, 8)
-                    ? first
-                    : parts.get(p).text();
+            String whole = parts.get(p).text();
+            String first = Sentences.of(whole).get(0);
+            String text = random.nextBoolean() && Sentences.isProse(first, 8) ? first : whole;
             text = random.nextInt(3) == 0 ? draft.shortSentence(9, text) : text;
             String gap = random.nextInt(8) == 0 ? "" : " ";
             parts.set(p, focus(own(random.nextInt(3) == 0 ? attachment() + " " + text : text + gap + attachment())));
@@ -66,10 +65,8 @@ final class StoryDefects extends DraftEditor {
         for (int row = 0, rows = 3 + random.nextInt(7); row < rows; row++) {
             List<String> cells = new ArrayList<>();
             for (int c = 0; c < columns; c++) {
-                cells.add(
-                        row == 0
-                                ? draft.draw("table-heads")
-                                : c == 0 ? draft.draw(names) : Phrases.fill(kinds.get(c), random));
+                String list = row == 0 ? "table-heads" : names;
+                cells.add(row == 0 || c == 0 ? draft.draw(list) : Phrases.fill(kinds.get(c), random));
             }
             switch (style) {
                 case 0, 1 -> cells.forEach(cell -> table.add(random.nextInt(6) == 0 ? focus(own(cell)) : own(cell)));
@@ -155,11 +152,9 @@ final class StoryDefects extends DraftEditor {
                 List<String> words = List.of(parts.remove(p).text().split("\\h+", -1));
                 int from = 1 + random.nextInt(words.size() - 2);
                 int to = Math.min(words.size() - 1, from + 1 + random.nextInt(4));
-                parts.addAll(
-                        p,
-                        Stream.of(words.subList(0, from), words.subList(from, to), words.subList(to, words.size()))
-                                .map(piece -> own(String.join(" ", piece)))
-                                .toList());
+                parts.add(p, own(String.join(" ", words.subList(0, from))));
+                parts.add(p + 1, own(String.join(" ", words.subList(from, to))));
+                parts.add(p + 2, own(String.join(" ", words.subList(to, words.size()))));
             }
         }
     }

@@ -69,9 +69,7 @@ final class SubjectScoreTraining {
                 add(page, NewsSettings.SUBJECT_SCORE, site, PAGE_WEIGHT);
             }
         });
-        List<String> clickbait = IntStream.range(0, data.headlines().size())
-                .filter(i -> i % CLICKBAIT_SHARE == 0)
-                .mapToObj(data.headlines()::get)
+        List<String> clickbait = NewsData.everyNth(data.headlines(), 0, CLICKBAIT_SHARE).stream()
                 .filter(data.clickbait()::contains)
                 .toList();
         for (int i = 0; i < clickbait.size(); i += HEADLINES_A_PAGE) {

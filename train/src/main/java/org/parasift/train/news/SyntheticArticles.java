@@ -1,5 +1,7 @@
 package org.parasift.train.news;
 
+import static org.parasift.train.news.SyntheticParagraph.spam;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -42,6 +44,7 @@ final class SyntheticArticles {
 
     private final SplicingPool pool;
     private final SplittableRandom random;
+    private List<SyntheticParagraph> parts = List.of();
 
     private SyntheticArticles(SplicingPool pool, long seed) {
         this.pool = pool;
@@ -73,38 +76,32 @@ final class SyntheticArticles {
 
     private List<Example> article(String id) {
         SplicingArticle host = pick(pool.hosts());
-        List<SyntheticParagraph> parts =
-                SyntheticParagraph.beginning(host, Math.min(host.paragraphs().size(), LONGEST_HOST));
+        parts = SyntheticParagraph.beginning(host, Math.min(host.paragraphs().size(), LONGEST_HOST));
         if (random.nextDouble() < 0.25) {
-            repeatSentence(parts, host);
+            repeatSentence(host);
         }
         if (random.nextDouble() < 0.7) {
-            int stories = random.nextInt(3) == 0 ? 2 : 1;
-            for (int i = 0; i < stories; i++) {
-                insertProse(parts, host);
+            for (int stories = random.nextInt(3) == 0 ? 2 : 1; stories > 0; stories--) {
+                insertProse(host);
             }
         }
         if (random.nextDouble() < 0.4) {
-            int teasers = 1 + random.nextInt(3);
-            for (int i = 0; i < teasers; i++) {
+            for (int teasers = 1 + random.nextInt(3); teasers > 0; teasers--) {
                 int at = 1 + random.nextInt(parts.size());
-                parts.add(
-                        at,
-                        SyntheticParagraph.spam(
-                                PREFIXES[random.nextInt(PREFIXES.length)] + pick(pool.titles()), TEASER));
+                parts.add(at, spam(PREFIXES[random.nextInt(PREFIXES.length)] + pick(pool.titles()), TEASER));
             }
         }
         if (random.nextDouble() < 0.4) {
-            insertHeadlines(parts);
+            insertHeadlines();
         }
         if (!host.title().isEmpty() && random.nextDouble() < 0.6) {
-            repeatTitle(parts, host);
+            repeatTitle(host);
         }
         return SyntheticParagraph.rows(id, parts, host.site());
     }
 
     /** Repeats a sentence, sometimes without a few words, as pull-quotes and reworded leads do. */
-    private void repeatSentence(List<SyntheticParagraph> parts, SplicingArticle host) {
+    private void repeatSentence(SplicingArticle host) {
         List<String> prose = host.prose(20).stream()
                 .filter(p -> p < LONGEST_HOST)
                 .map(host.paragraphs()::get)
@@ -132,12 +129,12 @@ final class SyntheticArticles {
         }
         int at = host.paragraphs().indexOf(source) + 1 + random.nextInt(4);
         if (!sentence.isBlank()) {
-            parts.add(Math.max(1, Math.min(parts.size(), at)), SyntheticParagraph.spam(sentence, REPEAT));
+            parts.add(Math.max(1, Math.min(parts.size(), at)), spam(sentence, REPEAT));
         }
     }
 
     /** Inserts one to four paragraphs of another story, sometimes with its headline. */
-    private void insertProse(List<SyntheticParagraph> parts, SplicingArticle host) {
+    private void insertProse(SplicingArticle host) {
         boolean hard = random.nextDouble() < 0.35;
         SplicingArticle donor = pick(hard || pool.others().isEmpty() ? pool.alike() : pool.others());
         if (donor.id().equals(host.id())) {
@@ -154,42 +151,41 @@ final class SyntheticArticles {
         int count = new int[] {1, 1, 1, 2, 2, 3, 4}[random.nextInt(7)];
         List<SyntheticParagraph> block = new ArrayList<>();
         if (!donor.title().isEmpty() && random.nextDouble() < 0.35) {
-            block.add(SyntheticParagraph.spam(donor.title(), TEASER));
+            block.add(spam(donor.title(), TEASER));
         }
         for (String text : prose.subList(from, Math.min(prose.size(), from + count))) {
-            block.add(SyntheticParagraph.spam(text, BLURB));
+            block.add(spam(text, BLURB));
         }
         parts.addAll(1 + random.nextInt(parts.size()), block);
     }
 
     /** Inserts a list of headlines, usually at the end. */
-    private void insertHeadlines(List<SyntheticParagraph> parts) {
+    private void insertHeadlines() {
         int count = new int[] {2, 3, 4, 5, 6, 8, 10, 14}[random.nextInt(8)];
         String frame = FRAMES[random.nextInt(FRAMES.length)];
         List<SyntheticParagraph> block = new ArrayList<>();
         if (random.nextDouble() < 0.3) {
-            block.add(SyntheticParagraph.spam(HEADS[random.nextInt(HEADS.length)], TEASER));
+            block.add(spam(HEADS[random.nextInt(HEADS.length)], TEASER));
         }
         for (int i = 0; i < count; i++) {
-            block.add(SyntheticParagraph.spam(frame.replace("%s", pick(pool.titles())), TEASER));
+            block.add(spam(frame.replace("%s", pick(pool.titles())), TEASER));
         }
         int at = random.nextDouble() < 0.75 ? parts.size() : 1 + random.nextInt(parts.size());
         parts.addAll(at, block);
     }
 
     /** Adds the title if it is missing, then repeats it. */
-    private void repeatTitle(List<SyntheticParagraph> parts, SplicingArticle host) {
+    private void repeatTitle(SplicingArticle host) {
         String title = host.title();
         int repeats = new int[] {0, 0, 1, 1, 2}[random.nextInt(5)];
         if (!parts.get(0).text().equals(title)) {
             parts.add(0, new SyntheticParagraph(title, false, TITLE, true));
         }
         for (int i = 0; i < repeats; i++) {
-            parts.add(1, SyntheticParagraph.spam(pageTitle(host), REPEAT));
+            parts.add(1, spam(pageTitle(host), REPEAT));
         }
         if (random.nextDouble() < 0.3) {
-            int at = 1 + random.nextInt(parts.size());
-            parts.add(at, SyntheticParagraph.spam(pageTitle(host), REPEAT));
+            parts.add(1 + random.nextInt(parts.size()), spam(pageTitle(host), REPEAT));
         }
     }
 

@@ -43,18 +43,16 @@ final class SyntheticDamage extends DraftEditor {
         List<String> foreignTitles = WrittenTexts.in(data, WrittenTexts.HEADLINES);
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
-        if (maker.canGenerate()) {
-            for (int i = 0; i < count; i++) {
-                rows.addAll(maker.article("damaged-" + i));
-                if (i % BRIEF_EVERY == 0) {
-                    rows.addAll(maker.brief("brief-" + i));
-                }
-                if (i % PASSAGE_EVERY == 0) {
-                    rows.addAll(maker.withPassage("passage-" + i));
-                }
-                if (i % LINE_EVERY == 0) {
-                    rows.addAll(maker.singleLine("line-" + i, foreignTitles));
-                }
+        for (int i = 0; i < count && maker.canGenerate(); i++) {
+            rows.addAll(maker.article("damaged-" + i));
+            if (i % BRIEF_EVERY == 0) {
+                rows.addAll(maker.brief("brief-" + i));
+            }
+            if (i % PASSAGE_EVERY == 0) {
+                rows.addAll(maker.withPassage("passage-" + i));
+            }
+            if (i % LINE_EVERY == 0) {
+                rows.addAll(maker.singleLine("line-" + i, foreignTitles));
             }
         }
         return rows;
@@ -104,9 +102,7 @@ final class SyntheticDamage extends DraftEditor {
             case 10, 11, 23 -> boilerplate.addComments();
             case 12, 13, 19, 24, 25 -> boilerplate.addNotices();
             case 26, 27, 28 -> story.insertLookalike();
-            case 32 ->
-                boilerplate.addDatabaseFields(
-                        headlines.getOrDefault(source.get(0).article().id(), ""));
+            case 32 -> boilerplate.addDatabaseFields(headline(source));
             case 14 -> boilerplate.repeatBlock();
             case 34, 35 -> story.addBylines();
             case 36 -> story.addCommentButton();
@@ -119,7 +115,7 @@ final class SyntheticDamage extends DraftEditor {
     private List<Example> withPassage(String id) {
         List<Example> source = draft.pick(draft.articles);
         draft.begin(source);
-        String headline = headlines.getOrDefault(source.get(0).article().id(), "");
+        String headline = headline(source);
         if (!headline.isEmpty() && !headline.equals(parts.get(0).text()) && random.nextBoolean()) {
             parts.add(0, own(headline));
         }
@@ -141,6 +137,10 @@ final class SyntheticDamage extends DraftEditor {
         return SyntheticParagraph.rows(id, List.of(line.spam() ? added(line.text()) : focus(line)), "");
     }
 
+    private String headline(List<Example> source) {
+        return headlines.getOrDefault(source.get(0).article().id(), "");
+    }
+
     private List<Example> withFooter(String id, List<Example> source) {
         for (int left = random.nextBoolean() ? 0 : random.nextInt(4); left > 0; left--) {
             parts.add(spam(random.nextInt(3) == 0 ? draft.pick(draft.titles) : draft.pool.siteLine()));
@@ -151,16 +151,14 @@ final class SyntheticDamage extends DraftEditor {
     /** Makes a news brief of up to three sentences, so that shortness is not mistaken for a sign of an error page. */
     private List<Example> brief(String id) {
         List<Example> source = draft.pick(draft.articles);
-        List<String> sentences = source.stream()
+        parts.clear();
+        draft.unused.clear();
+        source.stream()
                 .filter(DraftArticle::isProse)
                 .flatMap(row -> Sentences.of(row.text()).stream())
                 .filter(sentence -> Sentences.isProse(sentence, 4))
-                .toList();
-        parts.clear();
-        draft.unused.clear();
-        draft.unused.addAll(sentences);
-        List<String> title =
-                List.of(headlines.getOrDefault(source.get(0).article().id(), "").split("\\h+", -1));
+                .forEach(draft.unused::add);
+        List<String> title = List.of(headline(source).split("\\h+", -1));
         if (title.size() >= 3 && random.nextInt(5) > 0) {
             int words = random.nextBoolean() ? title.size() : Math.min(title.size(), 3 + random.nextInt(4));
             parts.add(focus(own(String.join(" ", title.subList(0, words)))));

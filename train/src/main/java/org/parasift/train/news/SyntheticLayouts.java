@@ -114,12 +114,12 @@ final class SyntheticLayouts {
         if (!host.title().isEmpty()) {
             own(host.title());
         }
-        List<Integer> prose = host.prose(SplicingPool.PROSE_WORDS);
+        List<String> prose = proseOf(host);
         int p = 0;
         while (p < Math.min(prose.size(), LONGEST)) {
             own(heading.get());
             for (int left = 1 + random.nextInt(3); left > 0 && p < prose.size(); left--) {
-                own(host.paragraphs().get(prose.get(p++)));
+                own(prose.get(p++));
             }
         }
         if (parts.isEmpty()) {
@@ -131,13 +131,10 @@ final class SyntheticLayouts {
         story(host, 2);
         String[] marks = pick(List.of("Q: |A: ", "Question: |Answer: ", "|", "Q. |A. ", "|A: "))
                 .split("\\|", -1);
-        List<Integer> prose = host.prose(SplicingPool.PROSE_WORDS);
+        List<String> prose = proseOf(host);
         for (int questions = 3 + random.nextInt(6); questions > 0; questions--) {
             own(marks[0] + phrase("questions"));
-            String answer = random.nextInt(3) == 0 || prose.isEmpty()
-                    ? phrase("short-answers")
-                    : host.paragraphs().get(pick(prose));
-            own(marks[1] + answer);
+            own(marks[1] + (random.nextInt(3) == 0 || prose.isEmpty() ? phrase("short-answers") : pick(prose)));
         }
     }
 
@@ -187,9 +184,9 @@ final class SyntheticLayouts {
 
     /** A story with a line for each sentence. */
     private void sentences(SplicingArticle host) {
-        for (int p : host.prose(SplicingPool.PROSE_WORDS)) {
+        for (String paragraph : proseOf(host)) {
             if (parts.size() < 2 * LONGEST) {
-                Sentences.of(host.paragraphs().get(p)).forEach(this::own);
+                Sentences.of(paragraph).forEach(this::own);
             }
         }
         if (parts.isEmpty()) {
@@ -239,10 +236,9 @@ final class SyntheticLayouts {
         for (int stories = 3 + random.nextInt(8); stories > 0; stories--) {
             SplicingArticle story = pick(alike ? pool.hosts() : pool.others());
             parts.add(teaser(story.title().isEmpty() ? pick(pool.titles()) : story.title()));
-            List<Integer> prose = story.prose(SplicingPool.PROSE_WORDS);
+            List<String> prose = proseOf(story);
             if (withProse && !prose.isEmpty()) {
-                String first = story.paragraphs().get(prose.get(0));
-                parts.add(spam(Sentences.of(first).get(0), SyntheticArticles.BLURB));
+                parts.add(spam(Sentences.of(prose.get(0)).get(0), SyntheticArticles.BLURB));
             }
             if (under == 0) {
                 site(phrase("times").replace("%d", Integer.toString(1 + random.nextInt(11))));
@@ -253,13 +249,17 @@ final class SyntheticLayouts {
     }
 
     private void prose(SplicingArticle story, int most) {
-        List<Integer> prose = story.prose(SplicingPool.PROSE_WORDS);
-        for (int p : prose.subList(0, Math.min(most, prose.size()))) {
-            own(story.paragraphs().get(p));
-        }
+        List<String> prose = proseOf(story);
+        prose.stream().limit(most).forEach(this::own);
         if (prose.isEmpty()) {
             own("Talks will go on next week, the foreign ministry said.");
         }
+    }
+
+    private static List<String> proseOf(SplicingArticle story) {
+        return story.prose(SplicingPool.PROSE_WORDS).stream()
+                .map(story.paragraphs()::get)
+                .toList();
     }
 
     /** Generates a name that appears in no text. */

@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
@@ -28,6 +27,10 @@ record SyntheticParagraph(String text, boolean spam, String kind, boolean sure) 
         return new SyntheticParagraph(row.text(), NewsData.isSpam(row), row.kind(), row.counts());
     }
 
+    static List<SyntheticParagraph> of(List<Example> rows) {
+        return rows.stream().map(SyntheticParagraph::of).toList();
+    }
+
     SyntheticParagraph withText(String other) {
         return new SyntheticParagraph(other, spam, kind, sure);
     }
@@ -46,13 +49,11 @@ record SyntheticParagraph(String text, boolean spam, String kind, boolean sure) 
     static List<Example> rows(String id, List<SyntheticParagraph> paragraphs, String site) {
         Article article =
                 Article.of(id, paragraphs.stream().map(SyntheticParagraph::text).toList());
-        return IntStream.range(0, paragraphs.size())
-                .mapToObj(p -> paragraphs.get(p).row(article, p, site))
-                .toList();
-    }
-
-    private Example row(Article article, int p, String site) {
-        String label = spam ? NewsData.SPAM : NewsData.ON_TOPIC;
-        return new Example(article, p, label, kind, sure ? Sure.YES : Sure.NO, site, 0);
+        List<Example> rows = new ArrayList<>();
+        for (SyntheticParagraph part : paragraphs) {
+            String label = part.spam ? NewsData.SPAM : NewsData.ON_TOPIC;
+            rows.add(new Example(article, rows.size(), label, part.kind, part.sure ? Sure.YES : Sure.NO, site, 0));
+        }
+        return rows;
     }
 }

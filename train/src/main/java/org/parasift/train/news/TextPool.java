@@ -24,7 +24,7 @@ final class TextPool {
     private String story = "";
 
     TextPool(NewsData data, SplittableRandom random) {
-        List<Example> spam = Stream.concat(data.labelled().stream(), data.pages().stream())
+        List<Example> spam = data.rows().stream()
                 .filter(row -> row.sure() == Sure.YES
                         && NewsData.isSpam(row)
                         && !row.text().contains("]("))
@@ -82,19 +82,15 @@ final class TextPool {
         }
         // Real biographies and comments mention the story's countries, and real story paragraphs also its people.
         String text = fill(
-                pick(texts),
-                "{countries}",
-                Phrases.list("countries").stream().filter(story::contains).toList());
+                pick(texts), "{countries}", Phrases.list("countries").stream().filter(story::contains));
         if (kind == WrittenTexts.LOOKALIKES || kind == WrittenTexts.VOICES) {
-            text = fill(
-                    text,
-                    "{people}",
-                    NAME.matcher(story).results().map(MatchResult::group).toList());
+            text = fill(text, "{people}", NAME.matcher(story).results().map(MatchResult::group));
         }
         return Phrases.fill(text, random);
     }
 
-    private String fill(String text, String placeholder, List<String> values) {
+    private String fill(String text, String placeholder, Stream<String> mentioned) {
+        List<String> values = mentioned.toList();
         return values.isEmpty() ? text : text.replace(placeholder, pick(values));
     }
 

@@ -32,8 +32,10 @@ final class TextScoreTraining {
     private static final String SENTENCE = "a-sentence";
     private static final int SENTENCES_AN_ARTICLE = 2;
 
+    /** A row for each page that is not about geopolitics. */
+    final List<Example> otherPages = new ArrayList<>();
+
     private final List<Folded> fitters = new ArrayList<>();
-    private final List<Example> otherPages = new ArrayList<>();
     private final List<TextScoreFitter.Score> auxiliary;
     private final int features;
     private final long seed;
@@ -68,10 +70,8 @@ final class TextScoreTraining {
         this.features = settings.textFeatures();
         this.seed = seed;
         // The words of a paragraph that mixes story and spam are those of both.
-        List<Example> rows = new ArrayList<>(Stream.of(data.labelled(), data.pages())
-                .flatMap(List::stream)
-                .filter(row -> row.sure() == Sure.YES)
-                .toList());
+        List<Example> rows = new ArrayList<>(data.rows());
+        rows.removeIf(row -> row.sure() != Sure.YES);
         int labelled = rows.size();
         SiteWeights sites = new SiteWeights(rows);
         rows.addAll(sure);
@@ -124,11 +124,6 @@ final class TextScoreTraining {
         }
     }
 
-    /** Rows of pages, one for each that is not about geopolitics. */
-    List<Example> otherPages() {
-        return otherPages;
-    }
-
     static int fold(String site) {
         return Math.floorMod(Long.hashCode(Tokenizer.hash(site)), FOLDS);
     }
@@ -153,8 +148,8 @@ final class TextScoreTraining {
                 lines.add(Example.ofText(sentence, sentence, SENTENCE, article.site()));
             }
         }
-        for (int i = 0; i < headlines.size(); i += HEADLINE_SHARE) {
-            lines.add(Example.ofText(headlines.get(i), headlines.get(i), NewsSettings.HEADLINE_SCORE, ""));
+        for (String headline : NewsData.everyNth(headlines, 0, HEADLINE_SHARE)) {
+            lines.add(Example.ofText(headline, headline, NewsSettings.HEADLINE_SCORE, ""));
         }
         return lines;
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import org.parasift.features.VectorTable;
 
@@ -52,9 +53,7 @@ record Concepts(int size, int perRow, char[] concepts, float[] weights) {
         in.asCharBuffer().get(concepts);
         int cosines = in.position() + 2 * concepts.length;
         double[] powers = new double[256];
-        for (int level = 0; level < powers.length; level++) {
-            powers[level] = StrictMath.pow(level / 255.0, SHARPNESS);
-        }
+        Arrays.setAll(powers, level -> StrictMath.pow(level / 255.0, SHARPNESS));
         float[] weights = new float[concepts.length];
         for (int first = 0; first < weights.length; first += perRow) {
             int nearest = in.get(cosines + first) & 0xFF;

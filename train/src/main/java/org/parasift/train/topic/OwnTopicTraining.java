@@ -86,9 +86,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         Split split = split(stories);
         List<Scored> scored = new ArrayList<>();
         CrossValidator.DEFAULT
-                .map(
-                        split.folds(),
-                        fold -> score(fold, select(stories, split.train(fold)), select(examples, split.test(fold))))
+                .map(split.folds(), fold -> score(split, fold, stories, examples))
                 .forEach(scored::addAll);
         double[] thresholds = IntStream.range(0, split.folds())
                 .mapToDouble(fold -> threshold(scored, fold))
@@ -111,9 +109,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .map(story -> story.label() + " " + sha256(story.title() + story.text()))
                 .collect(Collectors.joining("\n"));
         manifest.put("topic.sha256", sha256(listing));
-        Model model = base.withManifest(manifest)
-                .withTopicModel(fit(stories).withThresholds(threshold(scored, -1), EVEN))
-                .withGolden(Fitter.GOLDEN);
+        TopicModel topic = TopicTraining.fit(name, stories, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
+        Model model = base.withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
         return new Result(model, onTopic, kept, offTopic, dropped, warnings(scored, onTopic, kept, dropped));
     }
 
@@ -129,13 +126,11 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
 
     /** Creates stratified folds in which near-duplicate stories stay together. */
     private Split split(List<TopicArticle> stories) {
-        List<Example> rows = stories.stream()
-                .map(story -> Example.ofText(
-                        story.id(),
-                        ParagraphSplitter.trim(story.text()),
-                        story.label() == TopicLabel.OTHER ? OFF_TOPIC : ON_TOPIC,
-                        ""))
-                .toList();
+        List<Example> rows = new ArrayList<>();
+        for (TopicArticle story : stories) {
+            String label = story.label() == TopicLabel.OTHER ? OFF_TOPIC : ON_TOPIC;
+            rows.add(Example.ofText(story.id(), ParagraphSplitter.trim(story.text()), label, ""));
+        }
         List<Article> articles = rows.stream().map(Example::article).toList();
         Split split = Split.byText(new Corpus(name, name, true, articles, rows, new TreeMap<>(), 0), FOLDS, seed);
         for (String label : List.of(ON_TOPIC, OFF_TOPIC)) {
@@ -149,18 +144,15 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return split;
     }
 
-    private List<Scored> score(int fold, List<TopicArticle> train, List<TopicExample> test) {
-        ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(fit(train)));
+    private List<Scored> score(Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples) {
+        TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), vectors, seed);
+        ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(model));
         List<Scored> scored = new ArrayList<>();
-        for (TopicExample example : test) {
+        for (TopicExample example : select(examples, split.test(fold))) {
             Topic topic = example.configure(classifier).topic(example.article()).orElseThrow();
             scored.add(new Scored(fold, example.onTopic(), topic.probability()));
         }
         return scored;
-    }
-
-    private TopicModel fit(List<TopicArticle> stories) {
-        return TopicTraining.fit(name, stories, vectors, seed);
     }
 
     /**

@@ -1,8 +1,9 @@
 package org.parasift.train.topic;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.regex.Matcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.parasift.features.Page;
 import org.parasift.text.MarkdownText;
@@ -47,13 +48,9 @@ final class TopicRegression {
 
     /** Returns the first words of a text. */
     static String lead(String text) {
-        Matcher word = WORD.matcher(text);
-        for (int i = 0; i < LEAD_WORDS; i++) {
-            if (!word.find()) {
-                return text;
-            }
-        }
-        return text.substring(0, word.end());
+        Optional<MatchResult> last =
+                WORD.matcher(text).results().skip(LEAD_WORDS - 1).findFirst();
+        return last.map(word -> text.substring(0, word.end())).orElse(text);
     }
 
     private static void add(TwoClassRegression regression, Row row, TopicArticle article) {

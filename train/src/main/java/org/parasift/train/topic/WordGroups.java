@@ -1,9 +1,7 @@
 package org.parasift.train.topic;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.parasift.features.ArticleWords;
@@ -18,29 +16,27 @@ import org.parasift.token.Tokenizer;
 final class WordGroups {
     private static final String COUNTRIES = "[countries]";
 
-    private final List<String> names = new ArrayList<>();
     private final Map<Long, Integer> groups = new HashMap<>();
     private final Set<Long> countries = new HashSet<>();
+    private int size;
 
     /** Parses groups in the format of the resource; an empty string gives none. */
     WordGroups(String lines) {
         Page page = new Page();
         ArticleWords extractor = new ArticleWords();
-        String group = "";
+        boolean ofCountries = false;
         for (String line : lines.lines().toList()) {
             if (line.startsWith("[")) {
-                group = line;
-                if (!group.equals(COUNTRIES)) {
-                    names.add(group);
-                }
+                ofCountries = line.equals(COUNTRIES);
+                size += ofCountries ? 0 : 1;
             } else if (!line.startsWith("#")) {
                 page.open(line, Tokenizer.standard());
                 FeatureVector words = extractor.count(page, "");
                 for (int i = 0; i < words.size(); i++) {
-                    if (group.equals(COUNTRIES)) {
+                    if (ofCountries) {
                         countries.add(words.key(i));
                     } else {
-                        groups.put(words.key(i), names.size() - 1);
+                        groups.put(words.key(i), size - 1);
                     }
                 }
             }
@@ -48,7 +44,7 @@ final class WordGroups {
     }
 
     int size() {
-        return names.size();
+        return size;
     }
 
     /** Returns the feature keys of all words in a group. */

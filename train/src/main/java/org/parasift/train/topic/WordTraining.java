@@ -39,13 +39,11 @@ final class WordTraining {
         if (idf.size() == 0) {
             return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
         }
-        int[] groupOf = IntStream.range(0, idf.size())
-                .map(i -> groups.groupOf(idf.key(i)))
-                .toArray();
+        long[] keys = IntStream.range(0, idf.size()).mapToLong(idf::key).toArray();
+        int[] groupOf = Arrays.stream(keys).mapToInt(groups::groupOf).toArray();
         int columns = idf.size() + groups.size();
         double[] fitted = TopicRegression.fit(
                 articles, columns, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf), COST, seed);
-        long[] keys = IntStream.range(0, idf.size()).mapToLong(idf::key).toArray();
         // Folding the group weights into the word weights keeps the groups out of the model file.
         double[] weights = IntStream.range(0, idf.size())
                 .mapToDouble(i -> fitted[i] + (groupOf[i] < 0 ? 0 : GROUP_SCALE * fitted[idf.size() + groupOf[i]]))

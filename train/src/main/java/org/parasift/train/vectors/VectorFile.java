@@ -59,11 +59,8 @@ public final class VectorFile {
     /**
      * Reads a file. The vectors are scaled to equal length, and those of a large file are also centred and weighted by rank.
      *
-     * @param file the file
      * @param warnings receives a message if part of the file is skipped
-     * @return the table
      * @throws InputException if the file is malformed
-     * @throws IOException if it cannot be read
      */
     public static VectorTable read(Path file, Consumer<String> warnings) throws IOException {
         try (InputStream raw = Files.newInputStream(file);
@@ -77,7 +74,9 @@ public final class VectorFile {
         long announced = -1;
         long rows = 0;
         for (int length = readLine(in); length >= 0; length = readLine(in)) {
-            List<String> fields = fields(length);
+            String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
+            List<String> fields =
+                    FIELD.matcher(text).results().map(MatchResult::group).toList();
             if (fields.isEmpty()) {
                 continue;
             }
@@ -120,11 +119,6 @@ public final class VectorFile {
             buffer[length++] = (byte) next;
         }
         return length;
-    }
-
-    private List<String> fields(int length) {
-        String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
-        return FIELD.matcher(text).results().map(MatchResult::group).toList();
     }
 
     private void setDimensions(int count) {
