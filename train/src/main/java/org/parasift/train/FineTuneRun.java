@@ -53,7 +53,6 @@ public final class FineTuneRun {
      * @param development articles that were in view while it was developed, although it was not trained on them
      */
     public record Base(Model model, String name, List<Article> development) {
-        /** Copies the list. */
         public Base {
             development = List.copyOf(development);
         }

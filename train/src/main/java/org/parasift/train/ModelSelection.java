@@ -11,7 +11,6 @@ public record ModelSelection(List<Candidate> candidates, String reason) {
     public static final String FINE_TUNED = "fine-tuned";
     public static final String FROM_SCRATCH = "from scratch";
 
-    /** Copies the list. */
     public ModelSelection {
         candidates = List.copyOf(candidates);
     }

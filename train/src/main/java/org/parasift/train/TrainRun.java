@@ -43,14 +43,10 @@ public final class TrainRun {
      * Describes the data, the training method and the output.
      *
      * @param data a labelled file, or a folder of articles with labels.csv
-     * @param columns the column names
      * @param lenient whether malformed UTF-8 is replaced and counted
      * @param recipe the features; if empty, the default for articles or single texts
-     * @param trainer the learning algorithm
-     * @param seed the random seed
      * @param bySite whether folds hold out whole sites instead of articles
      * @param mostFeatures if above 0, only this many highest-weighted features are kept, with 8-bit weights
-     * @param calibration the calibration method
      * @param output the model file; {@code NAME.manifest.json} and {@code NAME.metrics.json} are written next to it
      */
     public record Settings(
@@ -64,10 +60,7 @@ public final class TrainRun {
             int mostFeatures,
             CalibrationMethod calibration,
             Path output) {
-        /**
-         * Creates settings with folds by article, all features and automatic calibration. See {@link Settings} for the
-         * rest.
-         */
+        /** Creates settings with folds by article, all features and automatic calibration. */
         public Settings(
                 Path data,
                 CsvColumns columns,
@@ -144,7 +137,6 @@ public final class TrainRun {
             Path modelFile,
             Path manifestFile,
             Path metricsFile) {
-        /** Copies the lists. */
         public Result {
             predictions = List.copyOf(predictions);
             warnings = List.copyOf(warnings);

@@ -22,38 +22,21 @@ public record Adaptation(Model model, int paragraphs, int sure, int recurring, i
     /** The minimum number of articles for a held-out comparison. */
     public static final int LEAST_HELD_OUT = SiteAdapter.MIN_HELD_OUT;
 
-    /**
-     * Checks whether a model can be adapted.
-     *
-     * @param model the model
-     * @return true for the built-in model, models of the news preset, and models fine-tuned from either
-     */
+    /** Returns true for the built-in model, models of the news preset, and models fine-tuned from either. */
     public static boolean isPossible(Model model) {
         return FineTuner.supports(model);
     }
 
     /**
-     * Adapts a model.
+     * Adapts a model to a site's unlabelled {@code articles}, and to any that are {@code labelled} with its labels.
      *
-     * @param model the model to adapt
-     * @param articles unlabelled articles from the site
-     * @param labelled articles with the model's labels; may be empty
-     * @param seed the random seed
-     * @return the adaptation
      * @throws IllegalArgumentException if the model cannot be adapted
      */
     public static Adaptation of(Model model, List<Article> articles, Corpus labelled, long seed) {
         return of(new SiteAdapter(model, articles), labelled, seed);
     }
 
-    /**
-     * Adapts a model with a prepared adapter.
-     *
-     * @param site the adapter
-     * @param labelled articles with the model's labels; may be empty
-     * @param seed the random seed
-     * @return the adaptation
-     */
+    /** Adapts a model with a prepared adapter; see {@link SiteAdapter#adapted}. */
     public static Adaptation of(SiteAdapter site, Corpus labelled, long seed) {
         Model adapted = site.adapted(labelled, seed);
         SiteAdapter.Unlabelled found = site.found();
@@ -61,12 +44,8 @@ public record Adaptation(Model model, int paragraphs, int sure, int recurring, i
     }
 
     /**
-     * Compares the model before and after adaptation; see {@link SiteAdapter#heldOut}.
+     * Compares the model before and after adaptation to a site's {@code articles}; see {@link SiteAdapter#heldOut}.
      *
-     * @param model the model to adapt
-     * @param articles unlabelled articles from the site
-     * @param labelled articles with the model's labels
-     * @param seed the random seed
      * @return empty if fewer than {@value #LEAST_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public static Optional<PairedComparison> heldOut(Model model, List<Article> articles, Corpus labelled, long seed) {

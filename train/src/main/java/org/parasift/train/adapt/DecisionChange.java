@@ -7,23 +7,9 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 
-/**
- * Identifies a paragraph on which two models decide differently.
- *
- * @param article the article's index in the compared list
- * @param paragraph the paragraph's index
- * @param before the first model's decision
- * @param after the second model's decision
- */
+/** Identifies a paragraph on which two models decide differently. {@code article} indexes the compared list. */
 public record DecisionChange(int article, int paragraph, Decision before, Decision after) {
-    /**
-     * Finds all paragraphs on which two models decide differently.
-     *
-     * @param before the first model
-     * @param after the second model
-     * @param articles the articles to classify
-     * @return the changes, in order
-     */
+    /** Finds all paragraphs on which two models decide differently, in order. */
     public static List<DecisionChange> between(
             ParagraphClassifier before, ParagraphClassifier after, List<Article> articles) {
         List<DecisionChange> changes = new ArrayList<>();

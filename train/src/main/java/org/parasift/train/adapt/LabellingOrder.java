@@ -52,14 +52,7 @@ public final class LabellingOrder {
     @SuppressWarnings("ArrayRecordComponent") // private, and never compared
     private record Doubtful(int article, double doubt, long[] keys, float[] values) {}
 
-    /**
-     * Orders the unlabelled articles.
-     *
-     * @param classifier the current model
-     * @param articles all articles
-     * @param labelled the indexes of the labelled articles
-     * @return the indexes of all other articles, the most informative first
-     */
+    /** Returns the indexes of the articles that are not {@code labelled}, the most informative for the classifier first. */
     public static List<Integer> of(ParagraphClassifier classifier, List<Article> articles, Set<Integer> labelled) {
         LabellingOrder order = new LabellingOrder(articles);
         // Paragraph labels do not train the topic filter, so its uncertainty is irrelevant.

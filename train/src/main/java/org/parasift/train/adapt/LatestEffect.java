@@ -24,12 +24,8 @@ public record LatestEffect(int articles, int changed, int paragraphs) {
     /**
      * Measures the effect on all articles of a site.
      *
-     * @param adapter the site's adapter
      * @param after the model adapted to all labels
-     * @param site the site's articles
      * @param labelled the labelled articles, in the order of labelling
-     * @param seed the random seed
-     * @return the effect
      */
     public static LatestEffect of(
             SiteAdapter adapter, ParagraphClassifier after, List<Article> site, Corpus labelled, long seed) {

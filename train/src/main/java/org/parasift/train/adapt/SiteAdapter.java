@@ -49,20 +49,16 @@ public final class SiteAdapter {
      * Compares the model before and after adaptation, on labelled articles that neither was trained on.
      *
      * @param after the out-of-fold predictions of the adapted model
-     * @param comparison the paired comparison
      */
     public record HeldOut(List<Prediction> after, PairedComparison comparison) {
-        /** Copies the list. */
         public HeldOut {
             after = List.copyOf(after);
         }
     }
 
     /**
-     * Finds the lines that recur in a site's articles.
+     * Finds the lines that recur in a site's unlabelled articles.
      *
-     * @param model the model to adapt
-     * @param articles unlabelled articles from the site
      * @throws IllegalArgumentException if the model cannot be adapted; see {@link Adaptation#isPossible}
      */
     public SiteAdapter(Model model, List<Article> articles) {
@@ -79,13 +75,7 @@ public final class SiteAdapter {
                 .toList());
     }
 
-    /**
-     * Adapts the model.
-     *
-     * @param labelled articles with the model's labels; may be empty
-     * @param seed the random seed
-     * @return the adapted model
-     */
+    /** Adapts the model to the site, and to any articles that are {@code labelled} with the model's labels. */
     public Model adapted(Corpus labelled, long seed) {
         Model adapted = tuner(seed).fit(labelled);
         TreeMap<String, String> manifest = new TreeMap<>(adapted.manifest());
@@ -100,7 +90,6 @@ public final class SiteAdapter {
      * never scored.
      *
      * @param labelled articles with the model's labels
-     * @param seed the random seed
      * @return empty if fewer than {@value #MIN_HELD_OUT} articles can be held out, counting near-duplicates as one
      */
     public Optional<HeldOut> heldOut(Corpus labelled, long seed) {

@@ -22,19 +22,11 @@ public record StoryLines(long story, Set<Long> lines) {
     /** The number of stories in which a line must appear to count as recurring. */
     public static final int LEAST = 4;
 
-    /** Copies the set. */
     public StoryLines {
         lines = Set.copyOf(lines);
     }
 
-    /**
-     * Hashes the lines of an article.
-     *
-     * @param article the article
-     * @param page a reusable buffer
-     * @param tokenizer the tokenizer of the model that will use the lines
-     * @return the lines
-     */
+    /** Hashes the lines of an article with the tokenizer of the model that will use them. The page is a reusable buffer. */
     public static StoryLines of(Article article, Page page, Tokenizer tokenizer) {
         page.open(article, tokenizer);
         Set<Long> lines = new HashSet<>();
@@ -53,24 +45,14 @@ public record StoryLines(long story, Set<Long> lines) {
         return new StoryLines(story, lines);
     }
 
-    /**
-     * Finds the lines that recur on a single site.
-     *
-     * @param articles the site's articles
-     * @return the recurring lines
-     */
+    /** Finds the lines that recur in the articles of a single site. */
     public static LineMemory recurring(List<StoryLines> articles) {
         TreeMap<Long, int[]> counts = new TreeMap<>();
         stories(articles).forEach((line, stories) -> count(counts, line, stories.size()));
         return memory(counts);
     }
 
-    /**
-     * Finds the lines that recur on each site. They also apply to articles whose site is unknown.
-     *
-     * @param sites the articles by site
-     * @return the recurring lines
-     */
+    /** Finds the lines that recur on each site, given its articles. They also apply to articles whose site is unknown. */
     public static LineMemory recurring(Map<String, List<StoryLines>> sites) {
         TreeMap<Long, int[]> counts = new TreeMap<>();
         long unknown = LineMemory.siteKey("");

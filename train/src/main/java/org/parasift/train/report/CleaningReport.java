@@ -120,11 +120,8 @@ public final class CleaningReport {
     }
 
     /**
-     * Renders the self-contained page. If the model filters by topic, the user can tick articles and save their ids.
-     *
-     * @param model the model that cleaned the articles
-     * @param command the command that gets ticked articles back
-     * @return the page
+     * Renders the self-contained page. If the model that cleaned the articles filters by topic, the user can tick
+     * articles and save their ids for {@code command}, which gets them back.
      */
     public String html(Model model, RerunCommand command) {
         return model.topicModel()

@@ -45,20 +45,14 @@ public final class Findings {
     private long sampled;
 
     /**
-     * The importance of a feature.
+     * The importance of the feature named {@code column}.
      *
-     * @param column the feature name
      * @param size the mean absolute contribution
      * @param positive the fraction of rows in which the contribution was positive
      */
     record Influence(String column, double size, double positive) {}
 
-    /**
-     * Adds the predictions of one fold, or of a whole evaluation.
-     *
-     * @param model the model that made the predictions, if any
-     * @param fold the predictions, grouped by article
-     */
+    /** Adds the predictions of a fold or a whole evaluation, grouped by article, and the model that made them, if any. */
     public void add(Optional<Model> model, List<Prediction> fold) {
         fold.forEach(prediction -> predictions.put(prediction.example(), prediction));
         model.ifPresent(scorer -> explain(scorer, fold));

@@ -60,11 +60,7 @@ public record LearningCurve(String measure, int folds, List<Point> points, Optio
         return of(corpus, split, learner, seed);
     }
 
-    /**
-     * Trains on parts of the training rows of the first folds.
-     *
-     * @param seed the random seed for sampling articles
-     */
+    /** Trains on parts of the training rows of the first folds, sampled by article. */
     public static LearningCurve of(Corpus corpus, Split split, Learner learner, long seed) {
         List<String> labels = corpus.labels();
         int folds = Math.min(FOLDS, split.folds());

@@ -10,20 +10,14 @@ import org.parasift.io.document.Document;
 /**
  * An article for the {@link CleaningReport}.
  *
- * @param id the record's id
  * @param site the site, or an empty string
  * @param title the title, or an empty string
- * @param cleaned the result of cleaning
- * @param anyTopic the result without the topic filter, in which only boilerplate is removed
+ * @param anyTopic the result of cleaning without the topic filter, in which only boilerplate is removed
  */
 public record ReportedArticle(String id, String site, String title, CleanedArticle cleaned, CleanedArticle anyTopic) {
     /**
-     * Collects what the report needs. Call it on the thread that has just cleaned the article, which reuses its scores.
-     *
-     * @param document the record
-     * @param cleaner the cleaner that produced the result
-     * @param cleaned the result
-     * @return the article
+     * Collects what the report needs. Call it on the thread where {@code cleaner} has just cleaned the document, which
+     * reuses its scores.
      */
     public static ReportedArticle of(Document.Text document, ArticleCleaner cleaner, CleanedArticle cleaned) {
         boolean filtered = cleaned.isDroppedAsOffTopic() || topic(cleaned).status() == Topic.Status.OFF_TOPIC;
