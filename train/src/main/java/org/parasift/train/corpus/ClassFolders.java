@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -19,7 +20,6 @@ import org.parasift.train.io.Decompression;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
-import org.parasift.train.io.TextDecoder;
 
 /** Reads a folder with one subfolder per label and one text per file, the layout of scikit-learn's {@code load_files}. */
 final class ClassFolders {
@@ -34,13 +34,16 @@ final class ClassFolders {
     private static final Pattern SPLIT = Pattern.compile("(?i)(.*[-_])?train(ing)?");
 
     private final CorpusOptions options;
+    private final Notices notices;
+    private final BiFunction<Path, byte[], String> decoder;
     private final StringBuilder listing = new StringBuilder();
-    final List<Row> rows = new ArrayList<>();
-    final Notices notices = new Notices();
-    long replaced;
+    private final List<Row> rows = new ArrayList<>();
 
-    private ClassFolders(CorpusOptions options) {
+    /** Creates a reader for one folder. The decoder turns the decompressed bytes of a file into its text. */
+    ClassFolders(CorpusOptions options, Notices notices, BiFunction<Path, byte[], String> decoder) {
         this.options = options;
+        this.notices = notices;
+        this.decoder = decoder;
     }
 
     /** Returns whether a folder has this layout, rather than articles with a {@code labels.csv}. */
@@ -51,12 +54,11 @@ final class ClassFolders {
         return !Files.exists(folder.resolve("labels.csv")) && classes > (articles ? 1 : 0);
     }
 
-    static ClassFolders read(Path folder, CorpusOptions options) throws IOException {
-        ClassFolders all = new ClassFolders(options);
+    List<Row> read(Path folder) throws IOException {
         for (Path entry : list(folder, 1)) {
             String label = entry.getFileName().toString();
             if (!Files.isDirectory(entry)) {
-                all.notices.skip("a file outside the class folders", "", entry.toString());
+                notices.skip("a file outside the class folders", "", entry.toString());
             } else if (SPLIT.matcher(label).matches() && matches(entry)) {
                 throw new InputException(
                         folder.toString(),
@@ -64,14 +66,14 @@ final class ClassFolders {
                         "a folder of training and test splits",
                         "one subfolder per label; pass one split, such as " + entry);
             } else {
-                all.addClass(entry, label);
+                addClass(entry, label);
             }
         }
-        if (all.rows.isEmpty()) {
+        if (rows.isEmpty()) {
             throw new InputException(
                     folder.toString(), 0, "no text files", "one subfolder per label, or *.txt and labels.csv");
         }
-        return all;
+        return rows;
     }
 
     /** Returns one SHA-256 hash of all labels and texts; a hash per file would bloat the model's manifest. */
@@ -114,12 +116,7 @@ final class ClassFolders {
                 throw new MalformedDataException(0, RecordOptions.tooLarge(options.largest()));
             }
         }
-        TextDecoder decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
-        String text = ParagraphSplitter.trim(options.markup().apply(decoder.decodeFile(bytes, options.encoding())));
-        replaced += decoder.replaced();
-        if (decoder.guessed()) {
-            notices.add(TextDecoder.GUESSED, file.toString());
-        }
+        String text = ParagraphSplitter.trim(options.markup().apply(decoder.apply(file, bytes)));
         if (text.isEmpty() && options.strict()) {
             throw new MalformedDataException(0, "a blank text", "one text per file");
         } else if (text.isEmpty()) {

@@ -5,11 +5,13 @@ import static org.parasift.train.corpus.InputException.quote;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.parasift.text.Article;
 import org.parasift.train.io.Notices;
@@ -151,23 +153,17 @@ public record Corpus(
 
     /** Rejects the first row that has several labels, unless a model knows the combination as one. */
     private void rejectSeveralLabels(Collection<String> known) {
-        List<Example> rows = counted();
-        List<String> unknown = rows.stream()
-                .map(Example::label)
-                .distinct()
-                .filter(label -> !known.contains(label))
-                .toList();
-        List<String> all = Stream.concat(unknown.stream(), known.stream()).toList();
-        SeveralLabels.find(unknown, all).ifPresent(several -> {
-            Example row = rows.stream()
-                    .filter(example -> example.label().equals(several))
-                    .findFirst()
-                    .orElseThrow();
-            throw new InputException(
-                    file,
-                    row.line(),
-                    "several labels for one text, " + quote(several),
-                    "one label; give each label its own yes/no column and train one model per --label-column");
-        });
+        Set<String> checked = new HashSet<>(known);
+        Predicate<String> several = SeveralLabels.among(
+                Stream.concat(labels().stream(), known.stream()).distinct().toList());
+        for (Example row : counted()) {
+            if (checked.add(row.label()) && several.test(row.label())) {
+                throw new InputException(
+                        file,
+                        row.line(),
+                        "several labels for one text, " + quote(row.label()),
+                        "one label; give each label its own yes/no column and train one model per --label-column");
+            }
+        }
     }
 }

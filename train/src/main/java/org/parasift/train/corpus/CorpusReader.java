@@ -127,11 +127,10 @@ public final class CorpusReader {
     }
 
     private Corpus classFolders(Path folder) throws IOException {
-        ClassFolders classes = ClassFolders.read(folder, options);
+        ClassFolders classes = new ClassFolders(options, notices, this::decode);
+        List<Row> rows = classes.read(folder);
         hashes.put(String.valueOf(folder.toAbsolutePath().normalize().getFileName()), classes.hash());
-        replaced += classes.replaced;
-        notices.addAll(classes.notices);
-        return corpus(folder.toString(), true, classes.rows);
+        return corpus(folder.toString(), true, rows);
     }
 
     private Corpus folder(Path folder) throws IOException {
@@ -163,8 +162,7 @@ public final class CorpusReader {
     private Map<String, Article> articles(Path folder) throws IOException {
         Map<String, Article> articles = new LinkedHashMap<>();
         for (Path file : textFiles(folder)) {
-            String name = file.getFileName().toString();
-            String id = withoutSuffix(name);
+            String id = withoutSuffix(file.getFileName().toString());
             Article article = ParagraphSplitter.split(id, text(file));
             if (article.paragraphs().isEmpty()) {
                 throw new InputException(file.toString(), 0, "no paragraph", "at least one line that is not blank");
@@ -196,17 +194,21 @@ public final class CorpusReader {
     private String text(Path file) throws IOException {
         byte[] bytes = Utf8.bytes(file);
         hashes.put(file.getFileName().toString(), Hashes.sha256(bytes));
-        TextDecoder decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
         try {
-            String text = decoder.decodeFile(bytes, options.encoding());
-            replaced += decoder.replaced();
-            if (decoder.guessed()) {
-                notices.add(TextDecoder.GUESSED, file.toString());
-            }
-            return text;
+            return decode(file, bytes);
         } catch (MalformedDataException e) {
             throw InputException.in(file.toString(), e);
         }
+    }
+
+    private String decode(Path file, byte[] bytes) {
+        TextDecoder decoder = new TextDecoder(options.encoding().isEmpty(), options.lenient());
+        String text = decoder.decodeFile(bytes, options.encoding());
+        replaced += decoder.replaced();
+        if (decoder.guessed()) {
+            notices.add(TextDecoder.GUESSED, file.toString());
+        }
+        return text;
     }
 
     /** Matches rows to the paragraphs of an article, which must all have one. */

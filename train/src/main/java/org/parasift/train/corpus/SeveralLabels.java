@@ -3,11 +3,11 @@ package org.parasift.train.corpus;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,27 +40,24 @@ final class SeveralLabels {
                 .orElse(cell);
     }
 
-    /** Returns the first candidate that combines several labels, judging by all distinct labels. */
-    static Optional<String> find(List<String> candidates, Iterable<String> all) {
+    /** Returns a test for whether a label combines several, judging by all distinct labels. */
+    static Predicate<String> among(Iterable<String> all) {
         Set<String> whole = new HashSet<>();
         Map<String, Integer> labelsWith = new HashMap<>();
         for (String label : all) {
             whole.add(label.toLowerCase(Locale.ROOT));
             parts(COMMON, label).forEach(part -> labelsWith.merge(part, 1, Integer::sum));
         }
-        for (String label : candidates) {
+        return label -> {
             Set<String> strong = parts(STRONG, label);
             Set<String> common = parts(COMMON, label);
             Set<String> weak = parts(WEAK, label);
-            if (elements(label).filter(list -> list.size() > 1).isPresent()
+            return elements(label).filter(list -> list.size() > 1).isPresent()
                     || FAST_TEXT.matcher(label).lookingAt()
                     || (strong.size() > 1 && strong.stream().anyMatch(whole::contains))
                     || (common.size() > 1 && common.stream().allMatch(part -> labelsWith.getOrDefault(part, 0) > 1))
-                    || (weak.size() > 1 && whole.containsAll(weak))) {
-                return Optional.of(label);
-            }
-        }
-        return Optional.empty();
+                    || (weak.size() > 1 && whole.containsAll(weak));
+        };
     }
 
     /** Returns the distinct elements of a list. One bare word in brackets, such as {@code [deleted]}, is not a list. */

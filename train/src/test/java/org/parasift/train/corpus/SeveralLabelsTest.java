@@ -2,6 +2,7 @@ package org.parasift.train.corpus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +24,7 @@ class SeveralLabelsTest {
             })
     void partsThatAreLabelsElsewhereAreLabels(String one, String two, String three, String found) {
         List<String> labels = List.of(one, two, three);
-        assertThat(SeveralLabels.find(labels, labels).orElse("none")).isEqualTo(found);
+        assertThat(find(labels).orElse("none")).isEqualTo(found);
     }
 
     @ParameterizedTest
@@ -48,14 +49,14 @@ class SeveralLabelsTest {
             })
     void combinationsAreFound(String cell) {
         List<String> labels = List.of("sport", "world", SeveralLabels.unwrap(cell));
-        assertThat(SeveralLabels.find(labels, labels)).contains(cell);
+        assertThat(find(labels)).contains(cell);
     }
 
     @Test
     void punctuationInANameIsNotACombination() {
         List<String> labels = List.of(
                 "C", "C#", "C++", "Sci/Tech", "Tech", "FOOD#PRICE", "FOOD#TASTE", "WINE#PRICE", "WINE#TASTE", "(0, 5]");
-        assertThat(SeveralLabels.find(labels, labels)).isEmpty();
+        assertThat(find(labels)).isEmpty();
     }
 
     @ParameterizedTest
@@ -74,5 +75,9 @@ class SeveralLabelsTest {
             })
     void aListOfOneIsThatLabel(String cell, String label) {
         assertThat(SeveralLabels.unwrap(cell)).isEqualTo(label);
+    }
+
+    private static Optional<String> find(List<String> labels) {
+        return labels.stream().filter(SeveralLabels.among(labels)).findFirst();
     }
 }
