@@ -20,9 +20,7 @@ record ChartSections(ReportData report) {
         Scores scores = report.evaluation().scores();
         String averagePrecision =
                 Figures.score(scores.averagePrecision()) + Charts.interval(scores, "averagePrecision");
-        return View.of(
-                        "precisionRecall",
-                        Charts.precisionRecall(chances, report.model().policy(), report.evaluation()))
+        return View.of("precisionRecall", Charts.precisionRecall(chances, report))
                 .and("averagePrecision", averagePrecision)
                 .and("reliability", Charts.reliability(chances))
                 .and("brier", Figures.score(scores.brier()))

@@ -5,10 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
-import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Chances;
-import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.report.internal.Plot;
 
@@ -23,7 +21,7 @@ final class Charts {
     private Charts() {}
 
     /** Draws the precision-recall curve with its band, the drop threshold and the baselines. */
-    static String precisionRecall(Chances chances, DecisionPolicy policy, Evaluation evaluation) {
+    static String precisionRecall(Chances chances, ReportData report) {
         Plot plot = new Plot("Precision against recall", Plot.Axis.share("recall"), Plot.Axis.share("precision"));
         List<double[]> band = new ArrayList<>();
         List<Chances.Band> edges = chances.band(SEED);
@@ -42,9 +40,10 @@ final class Charts {
         points.forEach(point -> curve.add(new double[] {point.recall(), point.precision()}));
         plot.line("curve", curve);
         if (chances.ofSpam()) {
-            Scores.PerLabel own = evaluation.scores().label(ReportData.SPAM);
-            plot.named("model", own.recall(), own.precision(), "drop from " + policy.drop());
-            evaluation.baselines().forEach((name, scores) -> {
+            Scores.PerLabel own = report.evaluation().scores().label(ReportData.SPAM);
+            double drop = report.model().policy().drop();
+            plot.named("model", own.recall(), own.precision(), "drop from " + drop);
+            report.evaluation().baselines().forEach((name, scores) -> {
                 Scores.PerLabel spam = scores.label(ReportData.SPAM);
                 plot.named("rule", spam.recall(), spam.precision(), name);
             });

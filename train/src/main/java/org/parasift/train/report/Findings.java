@@ -1,6 +1,7 @@
 package org.parasift.train.report;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -122,12 +123,12 @@ public final class Findings {
 
     /** Returns the errors, most confident first. */
     List<Prediction> worst() {
-        return worst(List.copyOf(predictions.values()));
+        return worst(predictions.values());
     }
 
     /** Returns the articles to show, by descending number of errors. */
     List<List<Prediction>> articles() {
-        return articles(List.copyOf(predictions.values()));
+        return articles(predictions.values());
     }
 
     /** Returns the explanation of a row, if one was collected. */
@@ -135,7 +136,7 @@ public final class Findings {
         return Optional.ofNullable(reasons.get(row));
     }
 
-    private List<Prediction> worst(List<Prediction> rows) {
+    private List<Prediction> worst(Collection<Prediction> rows) {
         return rows.stream()
                 .filter(Prediction::isWrong)
                 .sorted(Comparator.comparingDouble((Prediction row) -> -confidence(row)))
@@ -154,7 +155,7 @@ public final class Findings {
         return rows.stream().filter(Prediction::isWrong).count();
     }
 
-    private static List<List<Prediction>> articles(List<Prediction> rows) {
+    private static List<List<Prediction>> articles(Collection<Prediction> rows) {
         Map<String, List<Prediction>> byArticle = rows.stream()
                 .collect(Collectors.groupingBy(
                         row -> row.example().article().id(), LinkedHashMap::new, Collectors.toList()));

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -22,7 +23,8 @@ record SummarySection(ReportData report) {
 
     View view() {
         Scores scores = report.evaluation().scores();
-        View view = baseline();
+        Optional<String> trainedOn = trainedOn();
+        View view = baseline(trainedOn.isPresent());
         if (report.ofSpam()) {
             view.and("recall", Figures.percent(scores.label(ReportData.SPAM).recall()))
                     .and("lost", Figures.percent(1 - scores.kept()));
@@ -31,7 +33,7 @@ record SummarySection(ReportData report) {
                 .and("chart", chart().html())
                 .and("interval", Charts.interval(scores, report.ofSpam() ? "f1 spam" : "accuracy"))
                 .and("customThresholds", !report.model().policy().equals(DecisionPolicy.STANDARD))
-                .and("trainedOn", known() ? trainedOn() : "");
+                .and("trainedOn", trainedOn.orElse(""));
     }
 
     private List<View> tiles(Scores scores) {
@@ -73,25 +75,16 @@ record SummarySection(ReportData report) {
         return new BarChart.Bar("", name, value, low, high, Figures.score(value), highlighted);
     }
 
-    /** Returns the evaluated files that an existing model was trained on. */
-    private List<String> files() {
-        return report.split().isPresent() ? List.of() : TrainedOn.files(report.model(), report.corpus());
-    }
-
-    private String trainedOn() {
-        List<String> files = files();
+    /** Names the scored data that the model was trained on, if any. */
+    private Optional<String> trainedOn() {
+        List<String> files = report.split().isPresent() ? List.of() : TrainedOn.files(report.model(), report.corpus());
         if (files.isEmpty()) {
-            return "these articles";
+            return report.evaluation().onTrainingData() ? Optional.of("these articles") : Optional.empty();
         }
-        return files.size() > MAX_NAMES ? files.size() + " of these files" : String.join(", ", files);
+        return Optional.of(files.size() > MAX_NAMES ? files.size() + " of these files" : String.join(", ", files));
     }
 
-    /** Returns whether the model was trained on the rows that it is scored on. */
-    private boolean known() {
-        return !files().isEmpty() || report.evaluation().onTrainingData();
-    }
-
-    private View baseline() {
+    private View baseline(boolean onTrainingData) {
         double own = metric(report.evaluation().scores());
         Map.Entry<String, Scores> best = report.evaluation().baselines().entrySet().stream()
                 .max(Comparator.comparingDouble(entry -> metric(entry.getValue())))
@@ -100,20 +93,16 @@ record SummarySection(ReportData report) {
         View view = View.of("score", Figures.score(own))
                 .and("baseline", best.getKey())
                 .and("baselineScore", Figures.score(other));
-        if (known()) {
+        if (onTrainingData) {
             return view.and("comparison", "was not trained on this data");
         }
         List<Prediction> rows = report.predictions();
         List<Example> examples = rows.stream().map(Prediction::example).toList();
-        PairedComparison comparison = PairedComparison.of(
-                report.labels(),
-                Objects.requireNonNull(
-                        Baselines.predictions(report.labels(), examples).get(best.getKey())),
-                rows,
-                SamplingUnits.of(report.corpus()),
-                1);
-        return view.and(
-                "comparison", verdict(comparison.isClear() && comparison.f1().value() > 0 == own > other, own, other));
+        List<Prediction> baseline = Objects.requireNonNull(
+                Baselines.predictions(report.labels(), examples).get(best.getKey()));
+        PairedComparison paired =
+                PairedComparison.of(report.labels(), baseline, rows, SamplingUnits.of(report.corpus()), 1);
+        return view.and("comparison", verdict(paired.isClear() && paired.f1().value() > 0 == own > other, own, other));
     }
 
     /** @param clear whether the difference is significant */

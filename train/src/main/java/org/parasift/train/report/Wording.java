@@ -21,7 +21,8 @@ public final class Wording {
     /** Describes a reason, including its value. */
     public static String of(Reason reason) {
         String name = reason.feature();
-        int cut = name.startsWith("word:") || name.startsWith("chars:") ? -1 : name.lastIndexOf('<');
+        boolean isGram = name.startsWith("word:") || name.startsWith("chars:");
+        int cut = isGram ? -1 : name.lastIndexOf('<');
         String column = cut < 0 ? name : name.substring(0, cut);
         int colon = column.indexOf(':') + 1;
         String detail = column.substring(colon);
@@ -37,8 +38,7 @@ public final class Wording {
         if (name.startsWith("text:")) {
             return textScore(detail) + ": " + figure;
         }
-        boolean absent = reason.value() == 0 && (name.startsWith("word:") || name.startsWith("chars:"));
-        return gram(name) + (absent ? ": no" : "");
+        return gram(name) + (isGram && reason.value() == 0 ? ": no" : "");
     }
 
     /** Describes a feature without a value. */

@@ -77,32 +77,25 @@ public final class Html {
     /** Escapes text for an element or a double-quoted attribute. Characters that HTML forbids become U+FFFD. */
     public static String escape(String text) {
         StringBuilder safe = new StringBuilder(text.length() + 16);
-        for (int i = 0; i < text.length(); i++) {
-            char c = text.charAt(i);
+        text.codePoints().forEach(c -> {
             switch (c) {
                 case '&' -> safe.append("&amp;");
                 case '<' -> safe.append("&lt;");
                 case '>' -> safe.append("&gt;");
                 case '"' -> safe.append("&quot;");
                 case '\'' -> safe.append("&#39;");
-                case '\n', '\t' -> safe.append(c);
-                default -> safe.append(allowed(text, i) ? c : '\uFFFD');
+                case '\n', '\t' -> safe.appendCodePoint(c);
+                default -> safe.appendCodePoint(allowed(c) ? c : '\uFFFD');
             }
-        }
+        });
         return safe.toString();
     }
 
     /** Rejects control characters, bidirectional overrides and unpaired surrogates. */
-    private static boolean allowed(String text, int i) {
-        char c = text.charAt(i);
-        if (Character.isHighSurrogate(c)) {
-            return i + 1 < text.length() && Character.isLowSurrogate(text.charAt(i + 1));
-        }
-        if (Character.isLowSurrogate(c)) {
-            return i > 0 && Character.isHighSurrogate(text.charAt(i - 1));
-        }
+    private static boolean allowed(int c) {
         boolean turns = (c >= '\u202A' && c <= '\u202E') || (c >= '\u2066' && c <= '\u2069');
-        return !turns && !Character.isISOControl(c) && c != '\uFFFE' && c != '\uFFFF';
+        boolean unpaired = Character.getType(c) == Character.SURROGATE;
+        return !turns && !unpaired && !Character.isISOControl(c) && c != '\uFFFE' && c != '\uFFFF';
     }
 
     /** Truncates a text without splitting a surrogate pair, and appends the number of characters omitted. */
