@@ -23,10 +23,7 @@ import org.parasift.train.fit.PlattScaling;
  * <p>Two labels share one curve. With more, each has a one-vs-rest curve and the results are normalized
  * ({@link Calibration.PerLabel}).
  *
- * @param method the selected method
- * @param calibration the calibration for the model
  * @param folds the predictions, each fold calibrated on the others
- * @param reason a readable explanation
  */
 record CalibrationChoice(
         CalibrationMethod method, Calibration calibration, List<List<Prediction>> folds, String reason) {
@@ -148,7 +145,7 @@ record CalibrationChoice(
         List<Calibration.Curve> curves = IntStream.range(first, labels.size())
                 .parallel()
                 .mapToObj(label -> curve(rows, labels.get(label), label, method))
-                .<Calibration.Curve>flatMap(Optional::stream)
+                .flatMap(Optional::stream)
                 .toList();
         if (curves.size() < labels.size() - first) {
             return Optional.empty();
@@ -156,7 +153,7 @@ record CalibrationChoice(
         return Optional.of(labels.size() == 2 ? curves.get(0) : new Calibration.PerLabel(curves));
     }
 
-    private static Optional<? extends Calibration.Curve> curve(
+    private static Optional<Calibration.Curve> curve(
             List<Prediction> rows, String label, int index, CalibrationMethod method) {
         double[] probability = new double[rows.size()];
         boolean[] truth = new boolean[probability.length];
@@ -164,12 +161,9 @@ record CalibrationChoice(
             probability[i] = inside(rows.get(i).probabilities().get(index));
             truth[i] = rows.get(i).example().label().equals(label);
         }
-        return method == CalibrationMethod.PLATT
-                ? platt(probability, truth)
-                : Optional.of(IsotonicRegression.fit(probability, truth));
-    }
-
-    private static Optional<Calibration.Platt> platt(double[] probability, boolean[] truth) {
+        if (method == CalibrationMethod.ISOTONIC) {
+            return Optional.of(IsotonicRegression.fit(probability, truth));
+        }
         double[] margin = Arrays.stream(probability)
                 .map(p -> Math.log(p) - Math.log1p(-p))
                 .toArray();

@@ -14,6 +14,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.text.Article;
+import org.parasift.train.ModelSelection.Candidate;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -42,6 +43,7 @@ public final class FineTuneRun {
     private final Base base;
     private final FineTuner tuner;
     private final List<String> known;
+    private final Set<String> knownIds;
     private final boolean allKnown;
     private final Model tuned;
 
@@ -67,10 +69,9 @@ public final class FineTuneRun {
         this.base = base;
         this.tuner = new FineTuner(base.model(), settings.seed());
         this.known = Evaluation.leaked(ParagraphClassifier.of(base.model()), corpus);
+        this.knownIds = Set.copyOf(known);
+        this.allKnown = corpus.counted().stream().allMatch(this::isKnown);
         this.tuned = tuner.fit(corpus);
-        Set<String> ids = Set.copyOf(known);
-        this.allKnown = corpus.counted().stream()
-                .allMatch(row -> ids.contains(row.article().id()));
     }
 
     /** Returns whether data can be fine-tuned on: articles labelled {@code on-topic} and {@code spam}. */
@@ -98,8 +99,7 @@ public final class FineTuneRun {
     private Result run(TrainRun.Progress progress) throws IOException {
         progress.step("training from scratch", 0, 4);
         List<Fold> scratchFolds = new ArrayList<>();
-        TrainedModel scratch =
-                TrainRun.train(corpus, settings, Optional.empty(), (what, done, of) -> {}, scratchFolds::add);
+        TrainedModel scratch = TrainRun.train(corpus, settings, List.of(), (what, done, of) -> {}, scratchFolds::add);
         progress.step("cross-validating the fine-tuned model", 1, 4);
         List<Fold> tunedFolds = crossValidate(scratch.split());
         progress.step("cross-validating by site", 2, 4);
@@ -111,9 +111,9 @@ public final class FineTuneRun {
 
         progress.step("writing", 3, 4);
         TrainedModel chosen = forScratch.isPresent() ? scratch : fineTuned(scratch, tunedFolds);
-        (forScratch.isPresent() ? scratchFolds : tunedFolds)
-                .forEach(fold ->
-                        progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold)));
+        for (Fold fold : forScratch.isPresent() ? scratchFolds : tunedFolds) {
+            progress.fold(fold.model(), forScratch.isPresent() ? fold.predictions() : scorable(fold.predictions()));
+        }
         ModelSelection selection = new ModelSelection(
                 candidates(heldOut, bySite, chosen.model(), forScratch.isEmpty()),
                 forScratch.orElseGet(() -> reasonForFineTuning(heldOut)));
@@ -129,9 +129,8 @@ public final class FineTuneRun {
             json.remove("decisions");
             json.setAll(scratch.evaluation().toJson());
         }
-        json.put(
-                "scoresOf",
-                selection.fineTuned() && !allKnown ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);
+        boolean ofTuned = selection.fineTuned() && !allKnown;
+        json.put("scoresOf", ofTuned ? ModelSelection.FINE_TUNED : ModelSelection.FROM_SCRATCH);
         selection.writeTo(json.putObject("selection"));
     }
 
@@ -145,26 +144,37 @@ public final class FineTuneRun {
      * Holds both candidates' predictions for the rows that did not train the base model. If there are none, only the model from
      * scratch is scored, on all rows.
      */
-    private record Scored(List<Prediction> scratch, List<Prediction> tuned) {}
+    private record Scored(List<Prediction> scratch, List<Prediction> tuned, DecisionPolicy tunedPolicy) {
+        Optional<Decisions> ofScratch() {
+            return decisions(scratch, DecisionPolicy.STANDARD);
+        }
 
-    private Scored scored(List<Prediction> scratch, List<Fold> tuned) {
-        return new Scored(
-                allKnown ? scratch : unseen(scratch),
-                unseen(tuned.stream()
-                        .flatMap(fold -> fold.predictions().stream())
-                        .toList()));
+        Optional<Decisions> ofTuned() {
+            return decisions(tuned, tunedPolicy);
+        }
+
+        /** Returns by how much the model from scratch leads in spam F1. */
+        double lead() {
+            return ofScratch().map(Decisions::f1).orElse(0.0)
+                    - ofTuned().map(Decisions::f1).orElse(0.0);
+        }
     }
 
-    private List<Prediction> unseen(List<Prediction> predictions) {
-        Set<String> ids = Set.copyOf(known);
-        return predictions.stream()
-                .filter(row -> !ids.contains(row.example().article().id()))
-                .toList();
+    private Scored scored(List<Prediction> scratch, List<Fold> folds) {
+        return new Scored(scorable(scratch), allKnown ? List.of() : scorable(predictions(folds)), tuned.policy());
+    }
+
+    private static List<Prediction> predictions(List<Fold> folds) {
+        return folds.stream().flatMap(fold -> fold.predictions().stream()).toList();
     }
 
     /** Returns the predictions that the evaluation covers: as in {@link Evaluation}, all of them if no article is new. */
-    private List<Prediction> scorable(Fold fold) {
-        return allKnown ? fold.predictions() : unseen(fold.predictions());
+    private List<Prediction> scorable(List<Prediction> rows) {
+        return rows.stream().filter(row -> allKnown || !isKnown(row.example())).toList();
+    }
+
+    private boolean isKnown(Example row) {
+        return knownIds.contains(row.article().id());
     }
 
     private Optional<String> reasonForScratch(Scored heldOut, Optional<Scored> bySite) {
@@ -172,12 +182,12 @@ public final class FineTuneRun {
             return Optional.of("the base model does not support the language of these articles");
         }
         if (allKnown
-                || lead(heldOut) <= 0
-                || bySite.filter(sites -> lead(sites) < 0).isPresent()) {
+                || heldOut.lead() <= 0
+                || bySite.filter(sites -> sites.lead() < 0).isPresent()) {
             return Optional.empty();
         }
         SamplingUnits units = SamplingUnits.of(corpus, settings.bySite());
-        boolean clear = lead(heldOut) >= DECISIVE
+        boolean clear = heldOut.lead() >= DECISIVE
                 || PairedComparison.of(LABELS, heldOut.tuned(), heldOut.scratch(), units, settings.seed())
                         .isClear();
         return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
@@ -187,15 +197,7 @@ public final class FineTuneRun {
         if (allKnown) {
             return "it is the default when no article can be held out";
         }
-        return lead(heldOut) < 0 ? "its spam F1 is higher" : "training from scratch is not clearly better";
-    }
-
-    /** Returns by how much the model from scratch leads in spam F1. */
-    private double lead(Scored scored) {
-        return decisions(scored.scratch(), DecisionPolicy.STANDARD)
-                        .map(Decisions::f1)
-                        .orElse(0.0)
-                - decisions(scored.tuned(), tuned.policy()).map(Decisions::f1).orElse(0.0);
+        return heldOut.lead() < 0 ? "its spam F1 is higher" : "training from scratch is not clearly better";
     }
 
     private static Optional<Decisions> decisions(List<Prediction> rows, DecisionPolicy policy) {
@@ -203,12 +205,10 @@ public final class FineTuneRun {
     }
 
     private TrainedModel fineTuned(TrainedModel scratch, List<Fold> folds) {
-        List<Prediction> predictions =
-                folds.stream().flatMap(fold -> scorable(fold).stream()).toList();
-        Model model = tuned;
-        Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, model.policy());
-        SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        TrainingManifest.of(corpus, scratch.split(), evaluation, model.recipe(), settings.trainer(), settings.seed())
+        List<Prediction> predictions = scorable(predictions(folds));
+        Evaluation evaluation = Evaluation.of(LABELS, corpus, predictions, known, tuned.policy());
+        SortedMap<String, String> manifest = new TreeMap<>(tuned.manifest());
+        TrainingManifest.of(corpus, scratch.split(), evaluation, tuned.recipe(), settings.trainer(), settings.seed())
                 .forEach((key, value) -> {
                     if (key.startsWith("data.") || key.equals("seed") || (key.startsWith("scores.") && !allKnown)) {
                         manifest.putIfAbsent(key, value);
@@ -224,23 +224,15 @@ public final class FineTuneRun {
         if (corpus.counted().size() > FineTuner.MOST_PARAGRAPHS) {
             warnings.add("fine-tuning used a random sample of " + FineTuner.MOST_PARAGRAPHS + " paragraphs.");
         }
-        return new TrainedModel(scratch.split(), evaluation, predictions, model.withManifest(manifest), warnings);
+        return new TrainedModel(scratch.split(), evaluation, predictions, tuned.withManifest(manifest), warnings);
     }
 
-    private List<ModelSelection.Candidate> candidates(
-            Scored heldOut, Optional<Scored> bySite, Model chosen, boolean fineTuned) {
-        DecisionPolicy policy = tuned.policy();
-        List<ModelSelection.Candidate> candidates = new ArrayList<>();
-        candidates.add(new ModelSelection.Candidate(
-                ModelSelection.FINE_TUNED,
-                fineTuned,
-                decisions(heldOut.tuned(), policy),
-                bySite.flatMap(sites -> decisions(sites.tuned(), policy))));
-        candidates.add(new ModelSelection.Candidate(
-                ModelSelection.FROM_SCRATCH,
-                !fineTuned,
-                decisions(heldOut.scratch(), DecisionPolicy.STANDARD),
-                bySite.flatMap(sites -> decisions(sites.scratch(), DecisionPolicy.STANDARD))));
+    private List<Candidate> candidates(Scored heldOut, Optional<Scored> bySite, Model chosen, boolean fineTuned) {
+        List<Candidate> candidates = new ArrayList<>();
+        candidates.add(new Candidate(
+                ModelSelection.FINE_TUNED, fineTuned, heldOut.ofTuned(), bySite.flatMap(Scored::ofTuned)));
+        candidates.add(new Candidate(
+                ModelSelection.FROM_SCRATCH, !fineTuned, heldOut.ofScratch(), bySite.flatMap(Scored::ofScratch)));
         Map<String, Model> unchanged = new LinkedHashMap<>(Map.of(base.name(), base.model()));
         if (fineTuned && base.model().judgesSubject() && !chosen.judgesSubject()) {
             unchanged.put(base.name() + " --any-subject", base.model().anySubject());
@@ -248,7 +240,7 @@ public final class FineTuneRun {
         List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
         unchanged.forEach((name, model) -> {
             Optional<Decisions> counts = decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
-            candidates.add(new ModelSelection.Candidate(name, false, counts, bySite.flatMap(any -> counts)));
+            candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts)));
         });
         return candidates;
     }

@@ -43,14 +43,13 @@ record LinearTraining(
             return model.withNames(rows.names(model));
         });
         int last = split.folds() - 1;
-        List<List<Prediction>> heldOut = heldOut(
-                fold -> {
-                    begins.accept(fold);
-                    if (fold == last) {
-                        onAll.fork();
-                    }
-                },
-                done);
+        IntConsumer forking = fold -> {
+            begins.accept(fold);
+            if (fold == last) {
+                onAll.fork();
+            }
+        };
+        List<List<Prediction>> heldOut = heldOut(forking, done);
         if (last % CrossValidator.DEFAULT.threads() != 0) {
             onAll.fork();
         }

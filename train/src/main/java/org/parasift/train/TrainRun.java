@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.features.FeatureRecipe;
@@ -19,7 +20,7 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
-import org.parasift.train.eval.CrossValidator;
+import org.parasift.train.eval.CrossValidator.Fold;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.Prediction;
@@ -176,8 +177,9 @@ public final class TrainRun {
             throws IOException {
         TrainingOutput.requireFile(settings.output());
         Corpus corpus = data.trainable();
+        List<String> tried = choice.map(Choice::lines).orElse(List.of());
         TrainedModel trained =
-                train(corpus, settings, choice, progress, fold -> progress.fold(fold.model(), fold.predictions()));
+                train(corpus, settings, tried, progress, fold -> progress.fold(fold.model(), fold.predictions()));
         int steps = trained.split().folds() + 3;
         progress.step("writing", steps - 1, steps);
         Result result = write(
@@ -187,11 +189,7 @@ public final class TrainRun {
     }
 
     static TrainedModel train(
-            Corpus corpus,
-            Settings settings,
-            Optional<Choice> choice,
-            Progress progress,
-            Consumer<CrossValidator.Fold> done) {
+            Corpus corpus, Settings settings, List<String> tried, Progress progress, Consumer<Fold> done) {
         FeatureRecipe recipe = settings.recipeFor(corpus);
         recipe.compile(); // reports an invalid recipe on this thread
         // Extraction and splitting run in parallel, because neither keeps two cores busy.
@@ -199,14 +197,9 @@ public final class TrainRun {
                 .fork();
         Split split = settings.split(corpus);
         int folds = split.folds();
-        return settings.training(corpus, split, extraction.join())
-                .train(
-                        choice.map(Choice::lines).orElse(List.of()),
-                        fold -> progress.step(
-                                fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows",
-                                fold + 1,
-                                folds + 3),
-                        done);
+        IntConsumer begins = fold -> progress.step(
+                fold < folds ? "fold " + (fold + 1) + " of " + folds : "fitting on all rows", fold + 1, folds + 3);
+        return settings.training(corpus, split, extraction.join()).train(tried, begins, done);
     }
 
     /**

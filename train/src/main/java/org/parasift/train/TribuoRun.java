@@ -63,7 +63,7 @@ public final class TribuoRun {
             return new Fold(
                     Optional.empty(), new TribuoFit(config, corpus, train, recipe).predict(labels, split.test(fold)));
         });
-        Evaluation evaluation = Evaluation.of(corpus.labels(), corpus, predictions);
+        Evaluation evaluation = Evaluation.of(labels, corpus, predictions);
         progress.step("training on all rows", split.folds(), split.folds() + 1);
         TribuoFit model = new TribuoFit(config, corpus, corpus.counted(), recipe);
         if (model.isPruned()) {

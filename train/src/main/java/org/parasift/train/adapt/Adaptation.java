@@ -12,7 +12,6 @@ import org.parasift.train.finetune.FineTuner;
  * Holds a model adapted to a site: it is {@linkplain FineTuner fine-tuned} on the labelled articles, and remembers the
  * {@linkplain StoryLines lines that recur} in the unlabelled ones. Use {@link SiteAdapter} to adapt repeatedly.
  *
- * @param model the adapted model
  * @param paragraphs the number of unlabelled paragraphs
  * @param sure how many of them the original model classifies with a probability above 0.95
  * @param recurring how many of them are lines that recur on the site

@@ -39,6 +39,7 @@ public final class SiteAdapter {
     private final Model model;
     private final ParagraphClassifier before;
     private final List<Article> articles;
+    private final Tokenizer tokenizer;
     private final LineMemory recurringLines;
     private final Map<Long, FineTuner> tunerBySeed = new HashMap<>();
 
@@ -68,8 +69,8 @@ public final class SiteAdapter {
         this.model = model;
         this.before = ParagraphClassifier.of(model);
         this.articles = List.copyOf(articles);
+        this.tokenizer = model.recipe().compile(model.knowledge()).tokenizer();
         Page page = new Page();
-        Tokenizer tokenizer = tokenizer();
         this.recurringLines = StoryLines.recurring(articles.stream()
                 .map(article -> StoryLines.of(article, page, tokenizer))
                 .toList());
@@ -118,10 +119,6 @@ public final class SiteAdapter {
                 seed, any -> new FineTuner(model.with(model.knowledge().adding(recurringLines)), seed));
     }
 
-    private Tokenizer tokenizer() {
-        return model.recipe().compile(model.knowledge()).tokenizer();
-    }
-
     /** Counts the unlabelled paragraphs on which an adapted model decides differently. */
     int changedBy(Model adapted) {
         return DecisionChange.between(before, ParagraphClassifier.of(adapted), articles)
@@ -130,7 +127,6 @@ public final class SiteAdapter {
 
     Unlabelled found() {
         Page page = new Page();
-        Tokenizer tokenizer = tokenizer();
         Set<Long> lines = new HashSet<>();
         for (int i = 0; i < recurringLines.size(); i++) {
             lines.add(recurringLines.key(i));
