@@ -235,7 +235,7 @@ public final class FineTuneRun {
                 ModelSelection.FROM_SCRATCH, !fineTuned, heldOut.ofScratch(), bySite.flatMap(Scored::ofScratch)));
         Map<String, Model> unchanged = new LinkedHashMap<>(Map.of(base.name(), base.model()));
         if (fineTuned && base.model().judgesSubject() && !chosen.judgesSubject()) {
-            unchanged.put(base.name() + " --any-subject", base.model().anySubject());
+            unchanged.put(base.name() + " --any-topic", base.model().anySubject());
         }
         List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
         unchanged.forEach((name, model) -> {

@@ -167,6 +167,15 @@ class FineTuneRunTest {
     }
 
     @Test
+    void theBaseIsAlsoComparedWithoutAFilterThatWasDisabled() throws IOException {
+        ModelSelection selection =
+                run(base(), corpus(labelled(SPORT, 0, 5, true))).selection();
+        assertThat(selection.candidates())
+                .extracting(ModelSelection.Candidate::name)
+                .contains("base", "base --any-topic");
+    }
+
+    @Test
     void offTopicArticlesTrainANewFilter() {
         Stream<Example> off = Stream.concat(labelled(POLITICS, 0, 6, false), labelled(FOOD, 0, 6, false));
         Model model = new FineTuner(base(), 1).fit(corpus(Stream.concat(labelled(SPORT, 0, 8, true), off)));
