@@ -3,6 +3,7 @@ package org.parasift.io.fuzz;
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -30,14 +31,14 @@ class RecordsFuzzTest {
 
     private static void check(byte[] bytes, boolean json) throws IOException {
         boolean lenient = bytes.length % 2 == 0;
-        String whole = read(new java.io.ByteArrayInputStream(bytes), json, lenient, bytes.length);
-        String pieces = read(Pieces.of(bytes, 1 + bytes.length % 7), json, lenient, bytes.length);
+        String whole = read(new java.io.ByteArrayInputStream(bytes), json, lenient, bytes);
+        String pieces = read(Pieces.of(bytes, 1 + bytes.length % 7), json, lenient, bytes);
         if (!whole.equals(pieces)) {
             throw new AssertionError("at once:\n" + whole + "\nin pieces:\n" + pieces);
         }
     }
 
-    private static String read(InputStream in, boolean json, boolean lenient, int size) throws IOException {
+    private static String read(InputStream in, boolean json, boolean lenient, byte[] bytes) throws IOException {
         Map<Field, String> names = new EnumMap<>(Field.class);
         for (Field field : new Field[] {Field.TEXT, Field.LABEL, Field.ID}) {
             names.put(field, field.usual());
@@ -48,13 +49,20 @@ class RecordsFuzzTest {
         try (DataReader reader = DataReaders.open(in, options, Optional.of(json))) {
             for (DataRecord record = reader.next(); record != null; record = reader.next()) {
                 all.append(record).append('\n');
-                if (++records > size) {
-                    throw new AssertionError(records + " records of " + size + " bytes");
+                if (++records > bytes.length) {
+                    throw new AssertionError(records + " records of " + bytes.length + " bytes");
                 }
             }
             all.append(reader.notices().lines()).append(reader.replaced());
         } catch (MalformedDataException e) {
             all.append(e.getMessage());
+        } catch (IOException e) {
+            // A damaged Parquet or Excel file is rejected as a whole; text is never a reason for an I/O error.
+            String start = new String(bytes, 0, Math.min(4, bytes.length), StandardCharsets.ISO_8859_1);
+            if (!start.equals("PAR1") && !start.equals("PK\3\4")) {
+                throw e;
+            }
+            all.append("damaged");
         }
         return all.toString();
     }

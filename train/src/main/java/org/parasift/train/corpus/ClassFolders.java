@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.stream.StreamSupport;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.io.Decompression;
+import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
@@ -100,6 +102,8 @@ final class ClassFolders {
                     throw InputException.in(file.toString(), e);
                 }
                 notices.skip("a record that cannot be read", ": " + e.getMessage(), file.toString());
+            } catch (IOException e) {
+                throw e instanceof FileSystemException ? e : new IOException(IoMessages.of(file.toString(), e), e);
             }
         }
         if (rows.size() == before) {

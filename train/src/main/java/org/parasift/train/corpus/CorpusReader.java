@@ -23,6 +23,7 @@ import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.io.Decompression;
+import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.TextDecoder;
@@ -104,6 +105,8 @@ public final class CorpusReader {
             replaced += rows.replaced;
             notices.addAll(rows.notices);
             return rows;
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(name, e), e);
         }
     }
 

@@ -53,6 +53,21 @@ class CorpusReaderTest {
     }
 
     @Test
+    void aDamagedFileIsNamed() throws IOException {
+        byte[] cutGzip = {0x1f, (byte) 0x8b, 8, 0, 0, 0, 0, 0, 0, 3};
+        Path parquet = Files.writeString(folder.resolve("a.parquet"), "PAR1");
+        Path gzip = Files.write(folder.resolve("b.csv.gz"), cutGzip);
+        Path classes = folder.resolve("classes");
+        Path text =
+                Files.write(Files.createDirectories(classes.resolve("sport")).resolve("c.txt.gz"), cutGzip);
+        Files.writeString(Files.createDirectories(classes.resolve("world")).resolve("d.txt"), "Talks resume.");
+        Map.of(parquet, parquet, gzip, gzip, classes, text)
+                .forEach((input, damaged) -> assertThatThrownBy(() -> CorpusReader.read(input, CsvColumns.USUAL, false))
+                        .hasMessageStartingWith(damaged + ": ")
+                        .hasMessageContaining("truncated"));
+    }
+
+    @Test
     void withoutArticlesEveryRowIsATextOfItsOwn() throws IOException {
         Corpus corpus = csv("label,text\nWorld,\"one\ntwo\"\nSport,three\n");
         assertThat(corpus.plain()).isTrue();
