@@ -21,7 +21,7 @@ record DocCommand(Path page, int line, String text, List<String> shown) {
             Map.of("MODEL", "articles.psm", "COMMAND", "clean", "RELEASE", ".");
 
     private static final String PROGRAM = "(?:[A-Z_]+=\\S+ )*(?:\\./)?(?:parasift|mvnw|git|spark-submit)";
-    private static final String OTHERS = "java [^`]*\\.(?:java|jar)[^`]*|for \\w+ in [^`]*|\\S+\\.sh [^`]*";
+    private static final String OTHERS = "java [^`]*\\.(?:java|jar)[^`]*|for \\w+ in [^`]*; do [^`]*|\\S+\\.sh [^`]*";
     private static final Pattern LINE =
             Pattern.compile("(\\$ )?((?:source <\\()?" + PROGRAM + " [\\w-].*|" + OTHERS + ")");
 

@@ -141,7 +141,7 @@ final class DocFiles {
                     folder.resolve("html/" + name + ".jsonl.xz"),
                     pages(random, name.equals("html-extra") ? "extra" : "page"));
         }
-        for (String name : List.of("news-pool", "topics-dev")) {
+        for (String name : List.of("news-pool", "topics-dev", "multi-dev")) {
             xz(folder.resolve("topics/" + name + ".jsonl.xz"), topics(random, name));
         }
         StringBuilder recent = new StringBuilder("article,paragraph,label,site,subject,licence,text\n");
