@@ -57,7 +57,7 @@ final class TypedRows implements Closeable {
                     Math.max(options.largest(), Runtime.getRuntime().maxMemory() / 2),
                     Math.max(SMALL, size * ratio),
                     Math.max(SMALL, options.largest()));
-            if (!DataReaders.beginsParquet(in.head())) {
+            if (!EncodedInput.begins(in.head(), 'P', 'A', 'R', '1')) {
                 source = new XlsxRows(copy, limits, (text, place) -> notices.add(text, options.name() + ":" + place));
             } else {
                 source = new ParquetRows(copy, limits);

@@ -156,7 +156,7 @@ public final class ContextTraining {
     private void addSynthetic(ContextTable table, int fold) {
         NewsFolds folds = first.folds();
         NewsData all = folds.data();
-        List<String> titles = NewsData.everyNth(all.headlines(), 2, TextScoreTraining.HEADLINE_SHARE);
+        List<String> titles = NewsData.everyNth(all.headlines(), 2, NewsData.HEADLINE_SHARE);
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), folds.raw(fold), titles);
         SplicingPool pool = SplicingPool.of(held);
         List<String> siteLines = held.rows().stream()

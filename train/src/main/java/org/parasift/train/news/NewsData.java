@@ -55,6 +55,9 @@ public record NewsData(
     /** Starts the ID of a page labelled from a benchmark's ground truth. */
     static final String WEB_PAGE = "web:";
 
+    /** Headlines go in turn to the headline score and to the synthetic articles of the first and second stage. */
+    static final int HEADLINE_SHARE = 3;
+
     public NewsData {
         labelled = List.copyOf(labelled);
         pages = List.copyOf(pages);

@@ -51,7 +51,7 @@ public record SplicingPool(
                 .map(RawArticle::title)
                 .filter(title -> Sentences.words(title) >= MIN_TITLE_WORDS)
                 .forEach(titles::add);
-        titles.addAll(NewsData.everyNth(data.headlines(), 1, TextScoreTraining.HEADLINE_SHARE));
+        titles.addAll(NewsData.everyNth(data.headlines(), 1, NewsData.HEADLINE_SHARE));
         return new SplicingPool(
                 articles(Stream.concat(alike.stream(), labelled), data),
                 articles(alike.stream(), data),

@@ -26,8 +26,6 @@ final class TextScoreTraining {
     static final int FOLDS = 5;
 
     private static final float SPAM_WEIGHT = 2;
-    /** Headlines go in turn to this score, to the synthetic articles and to those of {@link ContextTraining}. */
-    static final int HEADLINE_SHARE = 3;
 
     private static final String SENTENCE = "a-sentence";
     private static final int SENTENCES_AN_ARTICLE = 2;
@@ -148,7 +146,7 @@ final class TextScoreTraining {
                 lines.add(Example.ofText(sentence, sentence, SENTENCE, article.site()));
             }
         }
-        for (String headline : NewsData.everyNth(headlines, 0, HEADLINE_SHARE)) {
+        for (String headline : NewsData.everyNth(headlines, 0, NewsData.HEADLINE_SHARE)) {
             lines.add(Example.ofText(headline, headline, NewsSettings.HEADLINE_SCORE, ""));
         }
         return lines;
