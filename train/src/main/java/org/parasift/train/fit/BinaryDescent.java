@@ -22,7 +22,7 @@ final class BinaryDescent implements Descent {
     }
 
     @Override
-    public LinearFit.Table weights() {
+    public Weights weights() {
         double[] pairs = state;
         return (column, label) -> label == 0 ? -pairs[2 * column] : pairs[2 * column];
     }

@@ -7,6 +7,11 @@ package org.parasift.train.fit;
 interface Descent {
     void step(int row, int truth);
 
-    /** Returns the final weights by {@link SolverMatrix} column, in a form that does not keep the matrix in memory. */
-    LinearFit.Table weights();
+    /** Returns the weights after the last step, in a form that does not keep the matrix in memory. */
+    Weights weights();
+
+    /** The weights by {@link SolverMatrix} column and label. */
+    interface Weights {
+        double of(int column, int label);
+    }
 }

@@ -34,8 +34,8 @@ final class LogisticTrainer {
         }
         int[] columns =
                 IntStream.rangeClosed(0, rows.columns()).map(matrix::column).toArray();
-        LinearFit.Table weights = descent.weights();
+        Descent.Weights weights = descent.weights();
         return new LinearFit(
-                Link.SOFTMAX, labels, rows.columns(), (column, label) -> weights.weight(columns[column], label));
+                Link.SOFTMAX, labels, rows.columns(), (column, label) -> weights.of(columns[column], label));
     }
 }

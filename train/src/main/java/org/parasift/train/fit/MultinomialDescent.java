@@ -43,7 +43,7 @@ final class MultinomialDescent implements Descent {
     }
 
     @Override
-    public LinearFit.Table weights() {
+    public Weights weights() {
         float[] all = state;
         int width = stride;
         return (column, label) -> all[width * column + label];

@@ -1,14 +1,11 @@
 package org.parasift.train.news;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import org.parasift.features.LineMemory;
 import org.parasift.features.Page;
@@ -21,7 +18,7 @@ final class LineMemoryLearner {
     /** Stores the lines that appear in at least {@code least} stories. A cluster of near-duplicates is one story. */
     static LineMemory learn(
             List<RawArticle> articles, ToIntFunction<RawArticle> cluster, int least, Tokenizer tokenizer) {
-        Map<Long, List<String>> sitesOfLine = new HashMap<>();
+        Map<Long, Count> lines = new HashMap<>();
         Set<Integer> told = new HashSet<>();
         Page page = new Page();
         for (RawArticle article :
@@ -36,17 +33,29 @@ final class LineMemoryLearner {
                 own.add(LineMemory.templateKey(page, p));
             }
             own.remove(0L);
-            for (long line : own) {
-                sitesOfLine.computeIfAbsent(line, unseen -> new ArrayList<>(1)).add(article.site());
-            }
+            own.forEach(
+                    line -> lines.computeIfAbsent(line, unseen -> new Count()).add(article.site()));
         }
-        sitesOfLine.values().removeIf(sites -> sites.size() < least);
-        SortedMap<Long, List<String>> kept = new TreeMap<>(sitesOfLine);
+        List<Map.Entry<Long, Count>> kept = lines.entrySet().stream()
+                .filter(line -> line.getValue().articles >= least)
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
         return LineMemory.of(
-                kept.keySet().stream().mapToLong(Long::longValue).toArray(),
-                kept.values().stream().mapToInt(List::size).toArray(),
-                kept.values().stream()
-                        .mapToInt(sites -> Set.copyOf(sites).size())
-                        .toArray());
+                kept.stream().mapToLong(Map.Entry::getKey).toArray(),
+                kept.stream().mapToInt(line -> line.getValue().articles).toArray(),
+                kept.stream().mapToInt(line -> line.getValue().sites).toArray());
+    }
+
+    /** Counts the articles and sites that contain a line. Articles must arrive grouped by site. */
+    private static final class Count {
+        private int articles;
+        private int sites;
+        private String last = "";
+
+        void add(String site) {
+            sites += articles == 0 || !site.equals(last) ? 1 : 0;
+            last = site;
+            articles++;
+        }
     }
 }
