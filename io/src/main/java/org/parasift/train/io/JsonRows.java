@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Splits a JSON object that holds several records, by column as pandas writes tables, or by key.
@@ -35,17 +36,17 @@ final class JsonRows {
 
     /** The names of an object's members. */
     static List<String> names(JsonNode object) {
-        return object.propertyStream().map(Map.Entry::getKey).toList();
+        return object.properties().stream().map(Map.Entry::getKey).toList();
     }
 
     /** Returns whether all members have the same numeric keys or are arrays of equal length. A single array is a list of paragraphs. */
     private static boolean isColumns(JsonNode object, JsonNode first) {
         List<String> keys = names(first);
         if (!keys.isEmpty() && keys.stream().allMatch(JsonRows::isNumber)) {
-            return object.valueStream().allMatch(column -> names(column).equals(keys));
+            return JsonValues.of(object).allMatch(column -> names(column).equals(keys));
         }
         return object.size() > 1
-                && object.valueStream().allMatch(column -> column.isArray() && column.size() == first.size());
+                && JsonValues.of(object).allMatch(column -> column.isArray() && column.size() == first.size());
     }
 
     private static boolean isNumber(String key) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Reads a Label Studio JSON export. Each task is a record: its {@code data} holds the text and the other columns, and a
@@ -166,7 +167,7 @@ final class LabelStudioReader extends DataReader {
     private static String answer(JsonNode value) {
         Set<String> labels = new LinkedHashSet<>();
         for (JsonNode choice : value) {
-            List<String> path = choice.valueStream().map(JsonNode::asText).toList();
+            List<String> path = JsonValues.of(choice).map(JsonNode::asText).toList();
             labels.add(choice.isArray() ? String.join(" > ", path) : choice.asText());
         }
         return value.isValueNode() ? value.asText("") : FastTextReader.cell(labels);

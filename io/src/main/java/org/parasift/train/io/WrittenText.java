@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.parasift.io.internal.json.JsonValues;
 
 /**
  * Converts values to plain text: HTML, lists of paragraphs or blocks in Python or JSON syntax, and escaped line breaks in TSV.
@@ -59,8 +60,8 @@ public record WrittenText(RecordOptions options, Notices notices) {
                     .matcher(PYTHON_HEX.matcher(value).replaceAll("\\\\u00$1"))
                     .replaceAll(token -> token.group(1) == null ? "$0" : "null");
             JsonNode parts = LISTS.readTree(json);
-            if (parts.isArray() && parts.valueStream().allMatch(JsonNode::isTextual)) {
-                return parts.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"));
+            if (parts.isArray() && JsonValues.of(parts).allMatch(JsonNode::isTextual)) {
+                return JsonValues.of(parts).map(JsonNode::asText).collect(Collectors.joining("\n"));
             }
             String text = JsonParagraphs.ofText(
                     parts.has("text") ? parts.get("text") : parts.has("rendered") ? parts.get("rendered") : parts);

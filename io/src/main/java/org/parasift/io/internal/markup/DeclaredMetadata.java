@@ -21,6 +21,7 @@ import org.jsoup.nodes.Element;
 import org.jsoup.parser.Parser;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.PageMetadata;
+import org.parasift.io.internal.json.JsonValues;
 
 /** Collects what a page declares about itself. JSON-LD takes precedence over Open Graph, and that over other tags. */
 final class DeclaredMetadata {
@@ -163,7 +164,7 @@ final class DeclaredMetadata {
     String body() {
         JsonNode body = article().path("articleBody");
         return body.isArray()
-                ? body.valueStream().map(JsonNode::asText).collect(Collectors.joining("\n"))
+                ? JsonValues.of(body).map(JsonNode::asText).collect(Collectors.joining("\n"))
                 : body.asText("");
     }
 
@@ -233,7 +234,7 @@ final class DeclaredMetadata {
     }
 
     private String authors(JsonNode value) {
-        Stream<JsonNode> authors = value.isArray() ? value.valueStream() : Stream.of(value);
+        Stream<JsonNode> authors = value.isArray() ? JsonValues.of(value) : Stream.of(value);
         return joinNames(authors.map(author -> first(
                 text(author),
                 text(author.path("name")),

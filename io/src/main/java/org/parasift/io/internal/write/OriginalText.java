@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
+import org.parasift.io.internal.json.JsonValues;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.MalformedDataException;
 
@@ -66,7 +67,7 @@ final class OriginalText {
             }
             object = object.substring(0, earlierAt) + record.path("earlier").asText() + object.substring(earlierAt);
             List<Integer> breaks =
-                    record.path("breaks").valueStream().map(JsonNode::asInt).toList();
+                    JsonValues.of(record.path("breaks")).map(JsonNode::asInt).toList();
             return record.path("before").asText()
                     + JsonObject.withBreaks(object, breaks)
                     + record.path("lineEnd").asText("\n");
