@@ -20,7 +20,7 @@ import org.parasift.text.Article;
  * extraction alone.
  */
 @State(Scope.Thread)
-@Label(value = "How fast does the built-in model sort the paragraphs of articles?", items = "tokens")
+@Label(value = "How fast does the built-in model classify articles?", items = "tokens")
 public class BuiltInBench {
     private static final int READINGS = 6;
 

@@ -22,7 +22,7 @@ import org.parasift.text.Article;
  * article at once, complete trees without branches, and node by node.
  */
 @State(Scope.Thread)
-@Label(value = "What is it worth to score many rows at once?", items = "rows")
+@Label(value = "How fast are trees scored in batches?", items = "rows")
 public class TreesBench {
     private static final int ARTICLES = 500;
 
