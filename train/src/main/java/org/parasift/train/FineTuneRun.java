@@ -183,7 +183,8 @@ public final class FineTuneRun {
         }
         if (allKnown
                 || heldOut.lead() <= 0
-                || bySite.filter(sites -> sites.lead() < 0).isPresent()) {
+                || bySite.filter(sites -> sites.lead() < 0).isPresent()
+                || baseBeatsScratch(heldOut)) {
             return Optional.empty();
         }
         SamplingUnits units = SamplingUnits.of(corpus, settings.bySite());
@@ -193,9 +194,23 @@ public final class FineTuneRun {
         return clear ? Optional.of("its spam F1 is clearly higher") : Optional.empty();
     }
 
+    /** Detects a lead that is due only to the fine-tuned model keeping more text, as it does without its topic filter. */
+    private boolean baseBeatsScratch(Scored heldOut) {
+        return unchanged(base.model(), heldOut).map(Decisions::f1).orElse(0.0)
+                > heldOut.ofScratch().map(Decisions::f1).orElse(0.0);
+    }
+
+    private static Optional<Decisions> unchanged(Model model, Scored heldOut) {
+        List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
+        return decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
+    }
+
     private String reasonForFineTuning(Scored heldOut) {
         if (allKnown) {
             return "it is the default when no article can be held out";
+        }
+        if (heldOut.lead() > 0 && baseBeatsScratch(heldOut)) {
+            return "training from scratch is worse than the " + base.name() + " model";
         }
         return heldOut.lead() < 0 ? "its spam F1 is higher" : "training from scratch is not clearly better";
     }
@@ -237,9 +252,8 @@ public final class FineTuneRun {
         if (fineTuned && base.model().judgesSubject() && !chosen.judgesSubject()) {
             unchanged.put(base.name() + " --any-topic", base.model().anySubject());
         }
-        List<Example> rows = heldOut.tuned().stream().map(Prediction::example).toList();
         unchanged.forEach((name, model) -> {
-            Optional<Decisions> counts = decisions(Fold.of(model, LABELS, rows).predictions(), model.policy());
+            Optional<Decisions> counts = unchanged(model, heldOut);
             candidates.add(new Candidate(name, false, counts, bySite.flatMap(any -> counts)));
         });
         return candidates;

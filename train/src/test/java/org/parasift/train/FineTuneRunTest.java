@@ -104,6 +104,53 @@ class FineTuneRunTest {
         return decisions(model, topic).stream().filter(d -> d != Decision.DROP).count();
     }
 
+    @Test
+    void aModelFromScratchThatIsWorseThanTheBaseIsNotChosen() throws IOException {
+        // The filter drops 3 of 12 on-topic articles, so it is disabled. The others are only partly labelled, so no
+        // new filter is learned, and 6 of them resemble on-topic ones.
+        Stream<Example> rows = IntStream.range(0, 38).boxed().flatMap(number -> {
+            String topic = number < 9 ? POLITICS : number < 18 ? FOOD : SPORT;
+            List<String> lines = IntStream.range(0, 6)
+                    .mapToObj(p -> article(topic, 10 * number + p).text(0).replace(" of the ", " " + number + " "))
+                    .toList();
+            Article article = Article.of("a" + number, lines);
+            return IntStream.range(0, 5)
+                    .mapToObj(p -> new Example(article, p, number < 12 ? "on-topic" : "spam", "", Sure.YES, "", 0));
+        });
+        ModelSelection selection = run(base(), corpus(rows)).selection();
+        List<Double> f1 = selection.candidates().stream()
+                .map(model -> model.heldOut().orElseThrow().f1())
+                .toList();
+        assertThat(f1.get(1)).as("%s", selection).isBetween(f1.get(0) + 0.2, f1.get(2));
+        assertThat(selection.fineTuned()).isTrue();
+        assertThat(selection.reason()).isEqualTo("training from scratch is worse than the base model");
+    }
+
+    @Test
+    void labelsThatKeepOnlyWhatTheTopicFilterSparesAgreeWithIt() {
+        Article article = Article.of(
+                "mixed",
+                List.of(
+                        "The home side won the football match on Saturday after the striker scored twice in the second half.",
+                        "The coach said that the team would rest before the final of the league cup next week.",
+                        "मैच के बाद खिलाड़ी ने कहा कि यह उसके जीवन का सबसे अच्छा दिन है और टीम इस जीत की पूरी हकदार थी। कोच ने बताया कि अगले सप्ताह फाइनल से पहले सभी खिलाड़ी आराम करेंगे।",
+                        "The goalkeeper saved a penalty in the last minute, and the fans celebrated in the stadium."));
+        ParagraphClassifier classifier = ParagraphClassifier.builtIn();
+        List<Example> accepted = classifier.classify(article).stream()
+                .map(verdict -> new Example(
+                        article,
+                        verdict.paragraph().index(),
+                        verdict.decision() == Decision.DROP ? "spam" : "on-topic",
+                        "",
+                        Sure.YES,
+                        "",
+                        0))
+                .toList();
+        assertThat(accepted).extracting(Example::label).containsExactly("spam", "spam", "on-topic", "spam");
+        assertThat(new FineTuner(classifier.model(), 1).fit(accepted).judgesSubject())
+                .isTrue();
+    }
+
     private FineTuneRun.Result run(Model base, Corpus corpus) throws IOException {
         TrainRun.Settings settings = TrainRun.Settings.of(folder, folder.resolve("m.psm"));
         return FineTuneRun.run(corpus, settings, new FineTuneRun.Base(base, "base", List.of()), (what, done, of) -> {});

@@ -19,6 +19,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Verdict;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureNames;
 import org.parasift.features.Page;
@@ -62,10 +63,10 @@ public final class FineTuner {
     private record Source(Article article, String site, Example.Metadata metadata) {}
 
     /**
-     * The base model's inputs by paragraph, omitting unsupported languages, and whether its topic filter drops the
-     * article.
+     * The base model's inputs by paragraph, omitting unsupported languages, whether its topic filter drops the
+     * article, and the paragraphs that it then drops.
      */
-    private record Extracted(Map<Integer, TrainingRow.Input> inputs, boolean rejected) {}
+    private record Extracted(Map<Integer, TrainingRow.Input> inputs, boolean rejected, Set<Integer> dropped) {}
 
     /**
      * Prepares to fine-tune a model, which may itself be fine-tuned. The seed is for sampling large data sets.
@@ -134,10 +135,14 @@ public final class FineTuner {
             if (article.inputs().isEmpty()) {
                 continue;
             }
-            boolean onTopic = own.stream().anyMatch(row -> !row.label().equals(SPAM));
+            List<Example> kept =
+                    own.stream().filter(row -> !row.label().equals(SPAM)).toList();
+            // Keeping a paragraph that the filter spares, such as one in another language, does not contradict it.
+            boolean onTopic = kept.stream()
+                    .anyMatch(row -> !article.rejected() || article.dropped().contains(row.paragraph()));
             // If only the spam is labelled, the other paragraphs may be a story, so the topic is unknown.
-            boolean offTopic =
-                    !onTopic && own.size() == own.get(0).article().paragraphs().size();
+            boolean offTopic = kept.isEmpty()
+                    && own.size() == own.get(0).article().paragraphs().size();
             if (onTopic || offTopic) {
                 topics.add(new TopicFit.Labelled(own.get(0).article(), onTopic, article.rejected()));
             }
@@ -219,10 +224,15 @@ public final class FineTuner {
             }
             inputs.put(paragraph, new TrainingRow.Input(score, keys, values));
         });
-        boolean rejected = base.judgesSubject()
-                && first.configure(classifier).classify(first.article()).stream()
-                        .anyMatch(verdict -> verdict.decision() == Decision.DROP && verdict.basis() == Basis.SUBJECT);
-        return new Extracted(inputs, rejected);
+        List<Verdict> verdicts =
+                base.judgesSubject() ? first.configure(classifier).classify(first.article()) : List.of();
+        List<Verdict> dropped = verdicts.stream()
+                .filter(verdict -> verdict.decision() == Decision.DROP)
+                .toList();
+        return new Extracted(
+                inputs,
+                dropped.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT),
+                dropped.stream().map(verdict -> verdict.paragraph().index()).collect(Collectors.toSet()));
     }
 
     /** Finds readable names for the highest-weighted features. */
