@@ -182,12 +182,9 @@ public final class HtmlRun {
         String input = pages.size() + " pages from " + sites + " sites";
         return new ScoreReport("html", "Article extraction from HTML", tables, hashes, input)
                 .withFinding(
-                        "On the sites not used to develop its features, Parasift's F1 is %3$.3f, against %4$.3f for"
-                                + " trafilatura 2.2.0. On all sites, in cross-validation, it is %1$.3f against %2$.3f.",
-                        f1(results(OURS, page -> true)).value(),
-                        f1(results(TRAFILATURA, page -> true)).value(),
+                        "Parasift's F1 is %.3f on the sites not used for development, and %.3f on all sites.",
                         f1(results(OURS, firstFold)).value(),
-                        f1(results(TRAFILATURA, firstFold)).value());
+                        f1(results(OURS, page -> true)).value());
     }
 
     private List<Result> results(String system, Predicate<LabelledPage> selected) {
