@@ -20,7 +20,7 @@ if TYPE_CHECKING:
     import pandas
     from typing_extensions import Unpack
 
-__version__ = "0.3.0"
+__version__ = "0.4.0"
 __all__ = [
     "Cleaned",
     "Cleaner",
