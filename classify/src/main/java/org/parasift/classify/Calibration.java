@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.List;
+import org.parasift.classify.internal.weights.Logistic;
 
 /**
  * Calibrates probabilities after the link function, so that about 80% of the paragraphs with probability 0.8 have that
@@ -82,7 +83,7 @@ public sealed interface Calibration {
         @Override
         public double apply(double probability) {
             double logit = StrictMath.log(probability) - StrictMath.log1p(-probability);
-            return Link.logistic(slope * logit + intercept);
+            return Logistic.of(slope * logit + intercept);
         }
     }
 

@@ -1,6 +1,8 @@
 package org.parasift.classify;
 
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
@@ -29,7 +31,7 @@ public final class ContextRows {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
-        this.scorer = tree.state(pipeline.scoring.extractor(), page);
+        this.scorer = tree.worker(pipeline.scoring.extractor(), page);
     }
 
     /**

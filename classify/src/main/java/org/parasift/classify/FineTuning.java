@@ -1,12 +1,14 @@
 package org.parasift.classify;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.parasift.classify.internal.tree.TreeNodes;
-import org.parasift.features.FeatureNames;
-import org.parasift.features.FeatureVector;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.KeyTable;
 
 /**
@@ -16,9 +18,6 @@ import org.parasift.features.KeyTable;
  * @see Model#fineTuned
  */
 public final class FineTuning {
-    /** Bounds each contribution, which must fit the fixed-point format that keeps explanations exact. */
-    private static final double LIMIT = 1000;
-
     private final double scale;
     private final double bias;
     private final LinearWeights weights;
@@ -90,65 +89,8 @@ public final class FineTuning {
         return new FineTuning(scale, WeightChanges.compact(weights, maxFeatures), dense);
     }
 
-    /** Returns the pipeline stage that applies this correction. It changes all spam scores by the same amount. */
-    ScoreAdjustment stage() {
-        return new ScoreAdjustment() {
-            @Override
-            public void adjust(ScoredParagraph paragraph) {
-                FeatureVector features = paragraph.features;
-                if (dense) {
-                    paragraph.extractor.extract(paragraph.page, paragraph.index, features);
-                } else {
-                    paragraph.extractor.bags(paragraph.page, paragraph.index, features);
-                }
-                features.find(weights.table());
-                paragraph.untuned = spamScore(paragraph.scores);
-                add(baseChange(paragraph.untuned), paragraph.scores);
-                for (int i = 0; i < features.size(); i++) {
-                    add(contribution(features, i), paragraph.scores);
-                }
-            }
-
-            @Override
-            public void explain(ScoredParagraph paragraph, int output, List<Reason> reasons) {
-                if (output >= ScoredParagraph.TOPIC) {
-                    return;
-                }
-                FeatureVector features = paragraph.features;
-                FeatureNames names = new FeatureNames();
-                paragraph.extractor.extract(paragraph.page, paragraph.index, names);
-                reasons.add(new Reason("fine-tuning", 1, baseChange(paragraph.untuned)));
-                for (int i = 0; i < features.size(); i++) {
-                    double contribution = contribution(features, i);
-                    if (contribution != 0) {
-                        reasons.add(new Reason(names.name(features.key(i)), features.value(i), contribution));
-                    }
-                }
-            }
-        };
-    }
-
-    private static void add(double term, double[] scores) {
-        scores[0] += term;
-        if (scores.length > 1) {
-            scores[1] += term;
-        }
-    }
-
-    private double baseChange(double score) {
-        return fixedPoint((scale - 1) * score + bias);
-    }
-
-    private double contribution(FeatureVector features, int i) {
-        return fixedPoint((double) features.value(i) * weights.weight(features.row(i) - 1, 0));
-    }
-
-    private static double fixedPoint(double value) {
-        return TreeNodes.rounded(Math.max(-LIMIT, Math.min(LIMIT, value)));
-    }
-
-    static double spamScore(double[] scores) {
-        return scores.length == 1 ? scores[0] : Math.max(scores[0], scores[1]);
+    Correction correction() {
+        return new Correction(scale, bias, weights, dense);
     }
 
     void write(ModelWriter to) throws IOException {

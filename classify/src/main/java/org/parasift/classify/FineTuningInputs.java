@@ -1,5 +1,7 @@
 package org.parasift.classify;
 
+import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.features.FeatureVector;
 import org.parasift.text.Article;
 
@@ -34,7 +36,7 @@ public interface FineTuningInputs {
                 scored.extractor.bags(scored.page, scored.index, features);
                 int sparse = features.size();
                 scored.extractor.extract(scored.page, scored.index, features);
-                into.accept(p, FineTuning.spamScore(scored.scores), features, sparse);
+                into.accept(p, Correction.spamScore(scored.scores), features, sparse);
             }
         }
     }

@@ -4,6 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.score.RecurringLines;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.Scoring;
+import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.PlaceColumns;
@@ -58,7 +65,7 @@ enum Generation {
             adjustments.add(LegacyStages.LINE_FORM_WEIGHTS);
         }
         if (tuning != null) {
-            adjustments.add(tuning.stage());
+            adjustments.add(tuning.correction());
         }
         return List.copyOf(adjustments);
     }

@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;

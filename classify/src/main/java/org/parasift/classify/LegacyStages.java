@@ -2,6 +2,9 @@ package org.parasift.classify;
 
 import java.util.List;
 import java.util.Map;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.classify.internal.text.LineForms;
@@ -52,7 +55,7 @@ final class LegacyStages {
         return tree.outputs() <= ScoredParagraph.TOPIC
                 ? tree
                 : new TreeScorer(
-                        tree.trees().outputs(ScoredParagraph.TOPIC),
+                        tree.trees().firstOutputs(ScoredParagraph.TOPIC),
                         tree.smoothing().filter(how -> how.output() < ScoredParagraph.TOPIC),
                         tree.second());
     }

@@ -3,6 +3,8 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
+import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -38,6 +40,6 @@ public final class LinearModels {
                     .toArray();
             return Model.linear(recipe, labels, link, bias, keys, all, knowledge);
         }
-        return new Model(recipe, labels, link, LinearWeights.sorted(bias, keys, weights), knowledge);
+        return new Model(recipe, labels, link, new LinearScorer(LinearWeights.sorted(bias, keys, weights)), knowledge);
     }
 }

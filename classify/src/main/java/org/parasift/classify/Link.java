@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.Arrays;
+import org.parasift.classify.internal.weights.Logistic;
 
 /** Converts scores to probabilities. The order of the constants is part of the model format. */
 public enum Link {
@@ -26,11 +27,11 @@ public enum Link {
             greatest = Math.max(greatest, score);
         }
         for (int i = 0; i < scores.length; i++) {
-            scores[i] = this == SOFTMAX ? StrictMath.exp(scores[i] - greatest) : logistic(scores[i]);
+            scores[i] = this == SOFTMAX ? StrictMath.exp(scores[i] - greatest) : Logistic.of(scores[i]);
         }
         if (this == EITHER) {
             Arrays.fill(scores, 0);
-            scores[1] = logistic(greatest);
+            scores[1] = Logistic.of(greatest);
             scores[0] = 1 - scores[1];
         }
         toShares(scores);
@@ -45,9 +46,5 @@ public enum Link {
         for (int i = 0; i < numbers.length; i++) {
             numbers[i] = sum > 0 ? numbers[i] / sum : 1.0 / numbers.length;
         }
-    }
-
-    static double logistic(double score) {
-        return 1 / (1 + StrictMath.exp(-score));
     }
 }

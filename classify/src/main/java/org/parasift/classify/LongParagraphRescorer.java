@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.Scoring;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;

@@ -10,6 +10,13 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.TreeSection;
+import org.parasift.classify.internal.markup.BlockModel;
+import org.parasift.classify.internal.markup.BlockRows;
+import org.parasift.classify.internal.tree.Ensemble;
 
 /**
  * Separates the story of a web page from its boilerplate by markup and layout, in any language. Two stages of boosted
@@ -17,20 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "OMIT", "MANI");
-    /** A column that models have from format version 4 on. */
-    private static final String ROLE = "role:note";
-
     private static @Nullable MarkupModel builtIn;
 
-    private final Trees first;
-    private final Trees second;
+    private final BlockModel blocks;
     private final SortedMap<String, String> manifest;
-    private final Set<FixedRule> omitted;
 
-    private MarkupModel(Trees first, Trees second, Map<String, String> manifest, Set<FixedRule> omitted) {
-        this.omitted = omitted;
-        this.first = first;
-        this.second = second;
+    private MarkupModel(BlockModel blocks, Map<String, String> manifest) {
+        this.blocks = blocks;
         this.manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
     }
 
@@ -52,16 +52,23 @@ public final class MarkupModel {
      * @throws IllegalArgumentException if the trees have other columns or more than one output
      */
     public static MarkupModel of(Trees first, Trees second, Map<String, String> manifest) {
+        return validated(new BlockModel(first.ensemble(), second.ensemble(), Set.of()), manifest);
+    }
+
+    private static MarkupModel validated(BlockModel blocks, Map<String, String> manifest) {
         WebPage page = new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", "");
-        MarkupRows empty = MarkupRows.of(page.tree(), first.columns().contains(ROLE));
+        BlockRows empty = BlockRows.of(page.tree(), blocks.hasRoles());
+        Ensemble first = blocks.first();
+        Ensemble second = blocks.second();
         if (first.outputs() != 1
                 || second.outputs() != 1
                 || !first.columns().equals(empty.columns())
-                || !second.columns().equals(empty.secondStage(first).columns())) {
+                || !second.columns()
+                        .equals(empty.secondStage(empty.score(first)).columns())) {
             throw new IllegalArgumentException(
                     "the trees do not fit this version's markup features (retrain the model)");
         }
-        return new MarkupModel(first, second, manifest, Set.of());
+        return new MarkupModel(blocks, manifest);
     }
 
     /**
@@ -79,11 +86,10 @@ public final class MarkupModel {
     static MarkupModel readSections(ModelReader in) {
         ModelContainer file = new ModelContainer(in, SECTIONS);
         try {
-            MarkupModel model = of(
-                    new Trees(file.required("MRK1", TreeSection::read)),
-                    new Trees(file.required("MRK2", TreeSection::read)),
-                    file.required("MANI", ModelContainer::readManifest));
-            return new MarkupModel(model.first, model.second, model.manifest, file.omitted());
+            Ensemble first = new Ensemble(file.required("MRK1", TreeSection::read));
+            Ensemble second = new Ensemble(file.required("MRK2", TreeSection::read));
+            SortedMap<String, String> manifest = file.required("MANI", ModelContainer::readManifest);
+            return validated(new BlockModel(first, second, file.omitted()), manifest);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
@@ -96,13 +102,13 @@ public final class MarkupModel {
      * @throws IOException if writing fails
      */
     public void write(OutputStream out) throws IOException {
-        ModelContainer.write(hasRoles() || !omitted.isEmpty() ? 4 : 3, this::writeSections, out);
+        ModelContainer.write(blocks.hasRoles() || !omittedRules().isEmpty() ? 4 : 3, this::writeSections, out);
     }
 
     void writeSections(ModelWriter file) throws IOException {
-        file.section("MRK1", to -> TreeSection.write(first.nodes(), to));
-        file.section("MRK2", to -> TreeSection.write(second.nodes(), to));
-        ModelContainer.writeOmitted(omitted, file);
+        file.section("MRK1", to -> TreeSection.write(blocks.first().nodes(), to));
+        file.section("MRK2", to -> TreeSection.write(blocks.second().nodes(), to));
+        ModelContainer.writeOmitted(omittedRules(), file);
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
     }
 
@@ -113,12 +119,12 @@ public final class MarkupModel {
      * @return the new model
      */
     public MarkupModel without(FixedRule rule) {
-        return new MarkupModel(first, second, manifest, rule.addedTo(omitted));
+        return new MarkupModel(new BlockModel(blocks.first(), blocks.second(), rule.addedTo(omittedRules())), manifest);
     }
 
     /** {@return the hand-set rules that are switched off} */
     public Set<FixedRule> omittedRules() {
-        return omitted;
+        return blocks.omittedRules();
     }
 
     /** {@return a description of the training data and settings} */
@@ -126,16 +132,7 @@ public final class MarkupModel {
         return manifest;
     }
 
-    /** Returns whether the model has the columns and rules of format version 4. */
-    boolean hasRoles() {
-        return first.columns().contains(ROLE);
-    }
-
-    Trees first() {
-        return first;
-    }
-
-    Trees second() {
-        return second;
+    BlockModel blocks() {
+        return blocks;
     }
 }

@@ -1,33 +1,20 @@
 package org.parasift.classify;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.classify.internal.markup.BlockFeatures;
-import org.parasift.classify.internal.markup.BlockRoles;
-import org.parasift.classify.internal.markup.PageTree;
+import org.parasift.classify.internal.markup.BlockRows;
 import org.parasift.classify.internal.markup.StoryParts;
 import org.parasift.classify.internal.markup.TextPage;
 import org.parasift.classify.internal.text.Layout;
-import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.text.Article;
 
 /** The feature rows of a page's blocks, for training a {@link MarkupModel}. Immutable and thread-safe. */
 public final class MarkupRows {
-    private final PageTree tree;
-    private final BlockFeatures features;
-    /** The first-stage columns, then those of the second stage if it has been added. */
-    private final List<BlockFeatures.Columns> stages;
+    private final BlockRows rows;
 
-    private final int width;
-
-    private MarkupRows(PageTree tree, BlockFeatures features, List<BlockFeatures.Columns> stages) {
-        this.tree = tree;
-        this.features = features;
-        this.stages = stages;
-        this.width = stages.stream().mapToInt(BlockFeatures.Columns::size).sum();
+    private MarkupRows(BlockRows rows) {
+        this.rows = rows;
     }
 
     /**
@@ -37,7 +24,7 @@ public final class MarkupRows {
      * @return one row per paragraph
      */
     public static MarkupRows of(WebPage page) {
-        return of(page.tree(), true);
+        return new MarkupRows(BlockRows.of(page.tree(), true));
     }
 
     /**
@@ -47,7 +34,7 @@ public final class MarkupRows {
      * @return one row per paragraph, after wrapped lines are joined
      */
     public static MarkupRows ofText(Article article) {
-        return of(TextPage.of(article, new Layout(article)), true);
+        return new MarkupRows(BlockRows.of(TextPage.of(article, new Layout(article)), true));
     }
 
     /**
@@ -61,13 +48,6 @@ public final class MarkupRows {
         return IntStream.range(0, layout.lines()).map(layout::paragraphOf).toArray();
     }
 
-    /** Extracts the features; {@code withRoles} is false for models of format version 3. */
-    static MarkupRows of(PageTree tree, boolean withRoles) {
-        BlockFeatures features = new BlockFeatures(tree, withRoles);
-        new BlockRoles(features).addFirst();
-        return new MarkupRows(tree, features, List.of(features.first()));
-    }
-
     /**
      * Derives a synthetic page for data augmentation.
      *
@@ -76,17 +56,7 @@ public final class MarkupRows {
      * @return the first-stage rows of the remaining blocks
      */
     public MarkupRows variant(IntPredicate keep, boolean annotated) {
-        List<PageTree.Block> blocks = IntStream.range(0, size())
-                .filter(keep)
-                .mapToObj(tree.blocks()::get)
-                .toList();
-        if (annotated) {
-            return of(new PageTree(tree.elements(), blocks, tree.titles(), tree.description(), tree.body()), true);
-        }
-        List<PageTree.Element> bare = tree.elements().stream()
-                .map(element -> new PageTree.Element(element.parent(), element.tag(), "", element.block()))
-                .toList();
-        return of(new PageTree(bare, blocks, List.of(), "", ""), true);
+        return new MarkupRows(rows.variant(keep, annotated));
     }
 
     /**
@@ -96,25 +66,17 @@ public final class MarkupRows {
      * @return the second-stage rows
      */
     public MarkupRows secondStage(Trees firstStage) {
-        return secondStage(score(firstStage));
-    }
-
-    MarkupRows secondStage(double[] firstScores) {
-        double[] story = new double[firstScores.length];
-        Arrays.setAll(story, i -> Link.logistic(-firstScores[i]));
-        return new MarkupRows(tree, features, List.of(features.first(), new BlockRoles(features).second(story)));
+        return new MarkupRows(rows.secondStage(score(firstStage)));
     }
 
     /** {@return the column names} */
     public List<String> columns() {
-        List<String> names = new ArrayList<>();
-        stages.forEach(stage -> names.addAll(stage.names()));
-        return names;
+        return rows.columns();
     }
 
     /** {@return the number of blocks} */
     public int size() {
-        return features.count();
+        return rows.size();
     }
 
     /**
@@ -124,9 +86,7 @@ public final class MarkupRows {
      * @return the values in the order of {@link #columns()}
      */
     public float[] row(int block) {
-        float[][] rows = new float[1][width];
-        fill(new int[] {block}, rows);
-        return rows[0];
+        return rows.row(block);
     }
 
     /**
@@ -136,7 +96,7 @@ public final class MarkupRows {
      * @return its length in characters, weighted so that it is comparable between scripts
      */
     public float length(int block) {
-        return features.size(block);
+        return rows.length(block);
     }
 
     /**
@@ -146,20 +106,12 @@ public final class MarkupRows {
      * @return whether each block is one of these parts
      */
     public boolean[] extras(boolean[] story) {
-        StoryParts.Part[] parts = parts(story);
+        StoryParts.Part[] parts = rows.parts(story);
         boolean[] extras = new boolean[parts.length];
         for (int i = 0; i < parts.length; i++) {
             extras[i] = parts[i].isStory() && !parts[i].isBody();
         }
         return extras;
-    }
-
-    StoryParts.Part[] parts(boolean[] story) {
-        return StoryParts.of(features, story);
-    }
-
-    BlockFeatures features() {
-        return features;
     }
 
     /**
@@ -169,30 +121,6 @@ public final class MarkupRows {
      * @return one score per block
      */
     public double[] score(Trees trees) {
-        double[] scores = new double[size()];
-        score(trees, IntStream.range(0, size()).toArray(), scores);
-        return scores;
-    }
-
-    /** Overwrites the scores of the given blocks. */
-    void score(Trees trees, int[] blocks, double[] scores) {
-        float[][] rows = new float[Math.min(blocks.length, BitSlicedTrees.ROWS)][width];
-        Trees.Scratch scratch = new Trees.Scratch(width, 1);
-        for (int from = 0; from < blocks.length; from += rows.length) {
-            int[] batch = Arrays.copyOfRange(blocks, from, Math.min(blocks.length, from + rows.length));
-            fill(batch, rows);
-            trees.score(rows, batch.length, scratch);
-            for (int r = 0; r < batch.length; r++) {
-                scores[batch[r]] = scratch.scores[r];
-            }
-        }
-    }
-
-    private void fill(int[] blocks, float[][] rows) {
-        int offset = 0;
-        for (BlockFeatures.Columns stage : stages) {
-            stage.fill(blocks, rows, offset);
-            offset += stage.size();
-        }
+        return rows.score(trees.ensemble());
     }
 }

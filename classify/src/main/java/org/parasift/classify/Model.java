@@ -7,6 +7,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Idf;
 import org.parasift.features.Knowledge;
@@ -98,7 +105,7 @@ public final class Model {
         }
         LinearWeights sorted =
                 count == 2 ? WeightChanges.ofTwo(link, bias, keys, weights) : LinearWeights.sorted(bias, keys, weights);
-        return new Model(recipe, labels, link, sorted, knowledge);
+        return new Model(recipe, labels, link, new LinearScorer(sorted), knowledge);
     }
 
     /**
@@ -114,7 +121,8 @@ public final class Model {
      */
     public static Model trees(FeatureRecipe recipe, List<String> labels, Link link, Trees trees, Knowledge knowledge) {
         Trees own = labels.size() == 2 && trees.outputs() == 2 && link == Link.SOFTMAX ? trees.difference() : trees;
-        return new Model(recipe, labels, link, new TreeScorer(own, Optional.empty(), Optional.empty()), knowledge);
+        return new Model(
+                recipe, labels, link, new TreeScorer(own.ensemble(), Optional.empty(), Optional.empty()), knowledge);
     }
 
     /** {@return the features that the model extracts} */
@@ -145,11 +153,11 @@ public final class Model {
             FineTuning small = tuning.compact(mostFeatures);
             return rescored(parts.with(small)).withNames(WeightChanges.only(small.weights(), names()));
         }
-        if (!(scorer() instanceof LinearWeights weights)) {
+        if (!(scorer() instanceof LinearScorer linear)) {
             return this;
         }
-        LinearWeights small = WeightChanges.compact(weights, mostFeatures);
-        return rescored(parts.with(small, WeightChanges.only(small, knowledge())))
+        LinearWeights small = WeightChanges.compact(linear.weights(), mostFeatures);
+        return rescored(parts.with(new LinearScorer(small), WeightChanges.only(small, knowledge())))
                 .withNames(WeightChanges.only(small, names()));
     }
 
@@ -193,8 +201,8 @@ public final class Model {
     }
 
     private Optional<LinearWeights> linearWeights() {
-        return scorer() instanceof LinearWeights weights
-                ? Optional.of(weights)
+        return scorer() instanceof LinearScorer linear
+                ? Optional.of(linear.weights())
                 : fineTuning().map(FineTuning::weights);
     }
 
@@ -222,7 +230,7 @@ public final class Model {
 
     /** {@return the trees, if this is a tree model} */
     public Optional<Trees> trees() {
-        return scorer() instanceof TreeScorer tree ? Optional.of(tree.trees()) : Optional.empty();
+        return scorer() instanceof TreeScorer tree ? Optional.of(new Trees(tree.trees())) : Optional.empty();
     }
 
     /**
@@ -357,7 +365,7 @@ public final class Model {
 
     /** {@return the second-stage trees, which rescore each paragraph in its context, if any} */
     public Optional<Trees> secondTrees() {
-        return scorer() instanceof TreeScorer tree ? tree.second() : Optional.empty();
+        return scorer() instanceof TreeScorer tree ? tree.second().map(Trees::new) : Optional.empty();
     }
 
     /**
@@ -371,7 +379,7 @@ public final class Model {
         if (!(scorer() instanceof TreeScorer tree) || link() != Link.EITHER) {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
-        return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second)));
+        return with(new TreeScorer(tree.trees(), tree.smoothing(), Optional.of(second.ensemble())));
     }
 
     /** {@return the inputs of second-stage trees: the recipe's dense features followed by context features} */

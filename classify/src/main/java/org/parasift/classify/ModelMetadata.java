@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.classify.internal.format.SelfCheck;
 
 /** Holds the parts of a model that can be set after training. */
 record ModelMetadata(

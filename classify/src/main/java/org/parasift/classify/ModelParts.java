@@ -4,6 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -58,8 +62,8 @@ record ModelParts(
         if (tuning != null && !canBeFineTuned(link, scorer)) {
             throw new IllegalArgumentException("fine-tuning requires a tree model with two labels");
         }
-        if (scorer instanceof LinearWeights weights && knowledge.idf().isPresent()) {
-            scorer = weights.sharing(knowledge.idf().get());
+        if (scorer instanceof LinearScorer linear && knowledge.idf().isPresent()) {
+            scorer = new LinearScorer(linear.weights().sharing(knowledge.idf().get()));
         }
     }
 

@@ -5,6 +5,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.format.CalibrationSection;
+import org.parasift.classify.internal.format.MemorySections;
+import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.format.TreeSection;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.score.LinearScorer;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 import org.parasift.features.VectorTable;
@@ -48,11 +61,11 @@ final class ModelSections {
         out.optional("IDFS", knowledge.idf(), WeightSections::writeIdf);
         out.optional("LEXI", knowledge.lexicon(), MemorySections::writeLexicon);
         out.optional("LINE", knowledge.memory(), MemorySections::writeMemory);
-        out.optional("TEXT", knowledge.scorer(), WeightSections::writeTextScores);
-        if (model.scorer() instanceof LinearWeights weights) {
+        out.optional("TEXT", knowledge.scorer(), TextScores::write);
+        if (model.scorer() instanceof LinearScorer linear) {
             out.section("LINR", to -> {
                 to.writeByte(model.link().ordinal());
-                WeightSections.writeWeights(weights, knowledge.idf(), true, to);
+                WeightSections.writeWeights(linear.weights(), knowledge.idf(), true, to);
             });
         } else if (model.scorer() instanceof TreeScorer tree) {
             out.section("TREE", to -> {
@@ -63,7 +76,7 @@ final class ModelSections {
                 to.writeInt(smoothing.output());
                 to.writeDouble(smoothing.step());
             });
-            out.optional("CTXT", tree.second().map(Trees::nodes), TreeSection::write);
+            out.optional("CTXT", tree.second().map(Ensemble::nodes), TreeSection::write);
         }
         out.optional("TOPC", model.topicFilter(), TopicFilter::write);
         out.optional("TOPV", extendedTopic(model), TopicModel::writeExtension);
@@ -93,14 +106,14 @@ final class ModelSections {
                     file.optional("IDFS", WeightSections::readIdf),
                     file.optional("LEXI", MemorySections::readLexicon),
                     file.optional("LINE", MemorySections::readMemory),
-                    file.optional("TEXT", WeightSections::readTextScores));
+                    file.optional("TEXT", TextScores::read));
             boolean trees = file.has("TREE");
             if (trees == file.has("LINR")) {
                 throw new ModelFormatException("expected exactly one of the sections LINR and TREE");
             }
             Optional<RunSmoothing> smoothing =
                     file.optional("RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
-            Optional<Trees> second = file.optional("CTXT", from -> new Trees(TreeSection.read(from)));
+            Optional<Ensemble> second = file.optional("CTXT", from -> new Ensemble(TreeSection.read(from)));
             if ((smoothing.isPresent() || second.isPresent()) && !trees) {
                 throw new ModelFormatException(
                         "section " + (smoothing.isPresent() ? "RUNS" : "CTXT") + " without section TREE");
@@ -109,8 +122,8 @@ final class ModelSections {
             Scorer scorer = file.required(trees ? "TREE" : "LINR", from -> {
                 link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
                 return trees
-                        ? new TreeScorer(new Trees(TreeSection.read(from)), smoothing, second)
-                        : WeightSections.readWeights(from, knowledge.idf());
+                        ? new TreeScorer(new Ensemble(TreeSection.read(from)), smoothing, second)
+                        : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
             });
             ModelMetadata metadata = new ModelMetadata(
                     file.required("CALI", CalibrationSection::read),

@@ -6,7 +6,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.markup.BlockScores;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.token.Tokens;
@@ -51,7 +54,7 @@ final class PagePredictions implements Predictions {
     /** Classifies a page, given the text model's predictions for its article. */
     PagePredictions(TextPredictions text, MarkupModel markup, WebPage page, boolean bodyOnly) {
         this.text = text;
-        this.scores = new BlockScores(markup, page.tree());
+        this.scores = new BlockScores(markup.blocks(), page.tree());
         this.bodyOnly = bodyOnly;
         List<Paragraph> blocks = text.article().paragraphs();
         this.story = blocks.stream().anyMatch(block -> scores.isUnmarked(block.index())) ? text : text.of(story());
@@ -76,7 +79,7 @@ final class PagePredictions implements Predictions {
         Article page = text.article();
         List<String> kept = new ArrayList<>();
         for (int i = 0; i < page.paragraphs().size(); i++) {
-            if (text.pipeline().policy.decide(Link.logistic(scores.score(i, false))) != Decision.DROP) {
+            if (text.pipeline().policy.decide(Logistic.of(scores.score(i, false))) != Decision.DROP) {
                 kept.add(page.text(i));
             }
         }
@@ -116,16 +119,16 @@ final class PagePredictions implements Predictions {
         }
         if (isByText(block)) {
             return text.session()
-                    .decide(block, Link.logistic(-scores.score(block, false)))
+                    .decide(block, Logistic.of(-scores.score(block, false)))
                     .toVerdict(paragraph);
         }
         double own = scores.score(block, bodyOnly);
-        double spam = Link.logistic(Math.max(own, topicScore));
+        double spam = Logistic.of(Math.max(own, topicScore));
         ParagraphResult result = new ParagraphResult(LABELS);
         result.setSpam(spam);
         result.fromMarkup = true;
         result.dropProbability = spam;
-        result.ownDropProbability = topicScore > own ? Link.logistic(own) : spam;
+        result.ownDropProbability = topicScore > own ? Logistic.of(own) : spam;
         result.uncertainTopic = uncertainTopic;
         return text.pipeline().decision.apply(result).toVerdict(paragraph);
     }

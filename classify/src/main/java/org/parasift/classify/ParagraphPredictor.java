@@ -2,9 +2,14 @@ package org.parasift.classify;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.Scoring;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 
 /**
@@ -21,8 +26,7 @@ final class ParagraphPredictor {
     private final Scoring scoring;
     private final ScoreAdjustment[] adjustments;
     private final ScoredParagraph paragraph;
-    private final @Nullable ContextScorer trees;
-    private final Scorer.Scratch scratch;
+    private final Scorer.Worker trees;
     private final double[] probabilities;
     private final double[] buffer = new double[2];
     private double topicScore = NO_TOPIC_SCORE;
@@ -31,10 +35,7 @@ final class ParagraphPredictor {
         this.scoring = scoring;
         this.adjustments = scoring.adjustments().toArray(ScoreAdjustment[]::new);
         this.paragraph = new ScoredParagraph(scoring.extractor(), scoring.outputs());
-        this.trees = scoring.scorer() instanceof TreeScorer scorer
-                ? scorer.state(paragraph.extractor, paragraph.page)
-                : null;
-        this.scratch = new Scorer.Scratch(paragraph.features, trees);
+        this.trees = scoring.scorer().worker(paragraph.extractor, paragraph.page);
         this.probabilities = new double[scoring.labels().size()];
     }
 
@@ -76,16 +77,14 @@ final class ParagraphPredictor {
     private void reset(@Nullable Layout prepared, int length) {
         paragraph.textLength = length;
         paragraph.prepared = prepared;
-        if (trees != null) {
-            trees.reset(prepared);
-        }
+        trees.reset(prepared);
     }
 
     /** Computes the scores and probabilities of a paragraph, and returns the index of its most probable label. */
     int predict(int index) {
         double[] scores = paragraph.scores;
         paragraph.index = index;
-        scoring.scorer().score(paragraph.extractor, paragraph.page, index, scratch, scores);
+        trees.score(index, scores);
         for (ScoreAdjustment adjustment : adjustments) {
             adjustment.adjust(paragraph);
         }
@@ -93,7 +92,7 @@ final class ParagraphPredictor {
             Arrays.fill(scores, ScoredParagraph.TOPIC, scores.length, topicScore);
         }
         if (hasSingleScore()) {
-            probabilities[1] = Link.logistic(scores[greatestOutput()]);
+            probabilities[1] = Logistic.of(scores[greatestOutput()]);
             probabilities[0] = 1 - probabilities[1];
         } else {
             System.arraycopy(scores, 0, probabilities, 0, scores.length);
@@ -118,8 +117,8 @@ final class ParagraphPredictor {
     }
 
     /** Returns the state of tree scoring for the open text; requires a tree model. */
-    ContextScorer trees() {
-        return Objects.requireNonNull(trees);
+    Scorer.Worker trees() {
+        return trees;
     }
 
     /** Returns the probabilities of the last paragraph, by label. */
@@ -139,7 +138,7 @@ final class ParagraphPredictor {
 
     /** Returns the spam probability of the last paragraph without its topic score. */
     double probabilityWithoutTopic() {
-        buffer[1] = Link.logistic(FineTuning.spamScore(paragraph.scores));
+        buffer[1] = Logistic.of(Correction.spamScore(paragraph.scores));
         buffer[0] = 1 - buffer[1];
         scoring.calibration().apply(buffer);
         return buffer[1];
@@ -147,13 +146,12 @@ final class ParagraphPredictor {
 
     /** Returns whether the last score depends on more than a linear model's bias. */
     boolean knowsFeatures() {
-        return !(scoring.scorer() instanceof LinearWeights weights) || weights.knowsAny(paragraph.features);
+        return trees.knowsFeatures();
     }
 
     /** Returns the terms that add up to one of the scorer's outputs for the last paragraph. */
     List<Reason> reasons(int output) {
-        List<Reason> reasons =
-                scoring.scorer().reasons(paragraph.extractor, paragraph.page, paragraph.index, scratch, output);
+        List<Reason> reasons = trees.reasons(paragraph.index, output);
         for (ScoreAdjustment adjustment : adjustments) {
             adjustment.explain(paragraph, output, reasons);
         }

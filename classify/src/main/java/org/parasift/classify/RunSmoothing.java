@@ -14,8 +14,6 @@ import org.parasift.classify.internal.tree.TreeNodes;
  *     exactly
  */
 public record RunSmoothing(int output, double step) {
-    private static final int MAX_RUN_LENGTH = 4;
-
     /**
      * Creates the smoothing.
      *
@@ -27,21 +25,5 @@ public record RunSmoothing(int output, double step) {
             throw new IllegalArgumentException("score " + output + ", step " + step + " (expected 0 or more)");
         }
         step = TreeNodes.rounded(step);
-    }
-
-    /** Returns the increase for paragraph {@code p} of {@code count}, which have {@code outputs} scores each. */
-    double gain(double[] scores, int outputs, int p, int count) {
-        double own = scores[p * outputs + output];
-        double best = own;
-        double leastBefore = own;
-        for (int from = p; from >= Math.max(0, p - MAX_RUN_LENGTH + 1); from--) {
-            leastBefore = Math.min(leastBefore, scores[from * outputs + output]);
-            double least = leastBefore;
-            for (int to = p; to < Math.min(count, from + MAX_RUN_LENGTH); to++) {
-                least = Math.min(least, scores[to * outputs + output]);
-                best = Math.max(best, least + (to - from) * step);
-            }
-        }
-        return best - own;
     }
 }

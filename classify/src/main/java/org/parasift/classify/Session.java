@@ -4,8 +4,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.markup.TextPage;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 import org.parasift.token.Tokens;
 
@@ -120,7 +124,7 @@ public final class Session {
         if (pipeline.otherLanguages == null || layout.article().paragraphs().size() < 2) {
             return null;
         }
-        BlockScores scores = new BlockScores(pipeline.otherLanguages, TextPage.of(opened, layout));
+        BlockScores scores = new BlockScores(pipeline.otherLanguages.blocks(), TextPage.of(opened, layout));
         return scores.hasProse() ? scores : null;
     }
 
@@ -144,7 +148,7 @@ public final class Session {
         Layout prepared = predictor.paragraph().prepared;
         if (neutral != null && prepared != null) {
             neutralBlock = prepared.paragraphOf(paragraph);
-            result.setSpam(Link.logistic(neutral.score(neutralBlock, false)));
+            result.setSpam(Logistic.of(neutral.score(neutralBlock, false)));
             result.basis = Basis.LANGUAGE_NEUTRAL;
             return applyTopic();
         }
@@ -165,7 +169,7 @@ public final class Session {
 
     /** Raises the spam probability of a paragraph in another language to that of its topic, and returns its label. */
     private int applyTopic() {
-        double spam = topic != null && filtersTopic() ? Link.logistic(topic.score()) : 0;
+        double spam = topic != null && filtersTopic() ? Logistic.of(topic.score()) : 0;
         if (spam > Math.max(0.5, result.probabilities[1])) {
             overridden = result.probabilities[1];
             result.setSpam(spam);
@@ -178,7 +182,7 @@ public final class Session {
     private boolean isKept(int paragraph) {
         if (unknownLanguage) {
             return neutral == null
-                    || pipeline.policy.decide(Link.logistic(neutral.score(paragraph, false))) != Decision.DROP;
+                    || pipeline.policy.decide(Logistic.of(neutral.score(paragraph, false))) != Decision.DROP;
         }
         predictor.topicScore(
                 pipeline.filtersTopic() ? ParagraphPredictor.ANY_TOPIC : ParagraphPredictor.NO_TOPIC_SCORE);

@@ -3,6 +3,8 @@ package org.parasift.classify;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.Scoring;
 import org.parasift.classify.internal.text.Layout;
 
 /**

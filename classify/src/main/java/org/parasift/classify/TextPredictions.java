@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 

@@ -1,7 +1,13 @@
 package org.parasift.classify;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.KeyTable;
 import org.parasift.features.TextScorer;
@@ -75,5 +81,17 @@ public final class TextScores implements TextScorer {
 
     LinearWeights weights() {
         return weights;
+    }
+
+    static void write(TextScorer scorer, ModelWriter to) throws IOException {
+        if (!(scorer instanceof TextScores scores)) {
+            throw new IllegalArgumentException("only TextScores can be written, not " + scorer.getClass());
+        }
+        to.writeTexts(scores.names());
+        WeightSections.writeWeights(scores.weights(), Optional.empty(), false, to);
+    }
+
+    static TextScorer read(ModelReader from) {
+        return new TextScores(from.readTexts("names"), WeightSections.readWeights(from, Optional.empty()));
     }
 }

@@ -6,7 +6,13 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.text.LanguageIdentifier;
+import org.parasift.classify.internal.topic.SubwordModel;
+import org.parasift.classify.internal.topic.TopicClassifier;
+import org.parasift.classify.internal.topic.TopicScorer;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 
 /**
@@ -38,7 +44,7 @@ record TopicFilter(TopicModel model, boolean enabled) {
 
     /** Holds the topic of the open article, computed on first use. Owned by one thread. */
     static final class State {
-        private final TopicModel model;
+        private final TopicClassifier model;
         private final boolean enabled;
         private final @Nullable SubwordModel multilingual;
         private final TopicScorer scorer;
@@ -57,9 +63,9 @@ record TopicFilter(TopicModel model, boolean enabled) {
 
         /** Creates the state; {@code isKept} tells whether a paragraph of the page is kept by its own score. */
         State(TopicFilter filter, Page page, IntPredicate isKept) {
-            this.model = filter.model;
+            this.model = filter.model.classifier();
             this.enabled = filter.enabled;
-            this.multilingual = model.subwords().orElse(null);
+            this.multilingual = model.subwords();
             this.scorer = model.scorer();
             this.page = page;
             this.isKept = isKept;
@@ -100,7 +106,7 @@ record TopicFilter(TopicModel model, boolean enabled) {
             return new ArrayList<>(
                     switch (compute()) {
                         case OFF_TOPIC ->
-                            List.of(new Reason("bias", 1, bias), new Reason("topic", Link.logistic(logit), -logit));
+                            List.of(new Reason("bias", 1, bias), new Reason("topic", Logistic.of(logit), -logit));
                         case NOT_CHECKED -> List.of();
                         case ON_TOPIC, REVIEW -> List.of(new Reason("bias", 1, -LIMIT));
                     });

@@ -3,10 +3,15 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.text.LanguageIdentifier;
+import org.parasift.classify.internal.topic.SubwordModel;
+import org.parasift.classify.internal.topic.TopicClassifier;
+import org.parasift.classify.internal.topic.TopicScorer;
+import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
@@ -24,32 +29,11 @@ public final class TopicModel {
     private static final String DEFAULT_NAME = "geopolitics";
 
     private final String name;
-    private final @Nullable SubwordModel subwords;
-    private final LinearWeights weights;
-    private final Idf idf;
-    private final double threshold;
-    private final double review;
+    private final TopicClassifier classifier;
 
-    private TopicModel(
-            LinearWeights weights,
-            Idf idf,
-            double threshold,
-            double review,
-            String name,
-            @Nullable SubwordModel subwords) {
-        if (weights.outputs() != 1) {
-            throw new IllegalArgumentException("topic model with " + weights.outputs() + " outputs (expected 1)");
-        }
-        if (!(threshold >= 0 && threshold <= 1 && review >= 0 && review <= 1)) {
-            throw new IllegalArgumentException(
-                    "topic threshold " + threshold + ", review threshold " + review + " (expected 0 to 1)");
-        }
+    private TopicModel(String name, TopicClassifier classifier) {
         this.name = name;
-        this.subwords = subwords;
-        this.weights = weights;
-        this.idf = idf;
-        this.threshold = threshold;
-        this.review = review;
+        this.classifier = classifier;
     }
 
     /**
@@ -68,7 +52,7 @@ public final class TopicModel {
     }
 
     private static TopicModel of(LinearWeights weights, Idf idf, double threshold, double review) {
-        return new TopicModel(weights.sharing(idf), idf, threshold, review, DEFAULT_NAME, null);
+        return new TopicModel(DEFAULT_NAME, new TopicClassifier(weights.sharing(idf), idf, null, threshold, review));
     }
 
     /**
@@ -81,11 +65,12 @@ public final class TopicModel {
     public Topic classify(Article article, String title) {
         Page page = new Page();
         page.open(article, Tokenizer.standard());
+        SubwordModel subwords = classifier.subwords();
         String language = subwords == null ? "" : TopicScorer.language(page, title, paragraph -> true);
         if (subwords != null && language.equals(LanguageIdentifier.UNDETERMINED)) {
             language = subwords.wordLanguage();
         }
-        return topic(scorer().logit(page, title, paragraph -> true, language));
+        return classifier.topic(classifier.scorer().logit(page, title, paragraph -> true, language));
     }
 
     /** {@return the name of the topic; {@code geopolitics} unless the model was {@linkplain #named named}} */
@@ -100,7 +85,7 @@ public final class TopicModel {
      * @return a copy with this name
      */
     public TopicModel named(String topic) {
-        return new TopicModel(weights, idf, threshold, review, topic, subwords);
+        return new TopicModel(topic, classifier);
     }
 
     /**
@@ -113,17 +98,17 @@ public final class TopicModel {
      */
     public TopicModel withSubwords(SubwordWeights second, String language, Map<String, Double> margins) {
         return new TopicModel(
-                weights, idf, threshold, review, name, new SubwordModel(second, language, new TreeMap<>(margins)));
+                name, classifier.with(new SubwordModel(second.folded(), language, new TreeMap<>(margins))));
     }
 
     /** {@return the probability of the topic below which an article is off-topic} */
     public double threshold() {
-        return threshold;
+        return classifier.threshold();
     }
 
     /** {@return the probability of the topic below which an article is marked for review} */
     public double review() {
-        return review;
+        return classifier.review();
     }
 
     /**
@@ -134,7 +119,7 @@ public final class TopicModel {
      * @throws IllegalArgumentException if the probability is not between 0 and 1
      */
     public TopicModel withThreshold(double probability) {
-        return withThresholds(probability, review);
+        return withThresholds(probability, review());
     }
 
     /**
@@ -146,29 +131,30 @@ public final class TopicModel {
      * @throws IllegalArgumentException if a probability is not between 0 and 1
      */
     public TopicModel withThresholds(double drop, double uncertain) {
-        return new TopicModel(weights, idf, drop, uncertain, name, subwords);
+        return new TopicModel(name, classifier.withThresholds(drop, uncertain));
     }
 
-    TopicScorer scorer() {
-        return new TopicScorer(weights, idf, subwords);
-    }
-
-    /** Returns the multilingual part. Models without one read the whole text, and only in English. */
-    Optional<SubwordModel> subwords() {
-        return Optional.ofNullable(subwords);
+    TopicClassifier classifier() {
+        return classifier;
     }
 
     /** Returns a copy that checks only the language of its word model. */
     TopicModel inOneLanguage() {
-        return subwords == null ? this : withSubwords(subwords.weights(), subwords.wordLanguage(), Map.of());
+        SubwordModel subwords = classifier.subwords();
+        if (subwords == null) {
+            return this;
+        }
+        return new TopicModel(
+                name, classifier.with(new SubwordModel(subwords.weights(), subwords.wordLanguage(), new TreeMap<>())));
     }
 
     /** Returns whether the model has parts that require format version 4. */
     boolean hasExtension() {
-        return subwords != null || !name.equals(DEFAULT_NAME);
+        return classifier.subwords() != null || !name.equals(DEFAULT_NAME);
     }
 
     void writeExtension(ModelWriter to) throws IOException {
+        SubwordModel subwords = classifier.subwords();
         to.writeText(name);
         to.writeBoolean(subwords != null);
         if (subwords != null) {
@@ -179,25 +165,14 @@ public final class TopicModel {
     TopicModel readExtension(ModelReader from) {
         String topic = from.readText("topic name");
         SubwordModel second = from.readChoice(2, "subword model") == 1 ? SubwordModel.read(from) : null;
-        return new TopicModel(weights, idf, threshold, review, topic, second);
-    }
-
-    Topic topic(double logit) {
-        return new Topic(status(logit), OptionalDouble.of(Link.logistic(logit)));
-    }
-
-    Topic.Status status(double logit) {
-        double probability = Link.logistic(logit);
-        return probability < threshold
-                ? Topic.Status.OFF_TOPIC
-                : probability < review ? Topic.Status.REVIEW : Topic.Status.ON_TOPIC;
+        return new TopicModel(topic, classifier.with(second));
     }
 
     void write(ModelWriter to) throws IOException {
-        to.writeDouble(threshold);
-        to.writeDouble(review);
-        WeightSections.writeIdf(idf, to);
-        WeightSections.writeWeights(weights, Optional.of(idf), true, to);
+        to.writeDouble(threshold());
+        to.writeDouble(review());
+        WeightSections.writeIdf(classifier.idf(), to);
+        WeightSections.writeWeights(classifier.weights(), Optional.of(classifier.idf()), true, to);
     }
 
     static TopicModel read(ModelReader from) {

@@ -1,11 +1,10 @@
 package org.parasift.classify;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.internal.tree.BitSlicedTrees;
+import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.classify.internal.tree.TreeNodes;
 
 /**
@@ -17,14 +16,10 @@ import org.parasift.classify.internal.tree.TreeNodes;
  * add up to the score exactly.
  */
 public final class Trees {
-    private final TreeNodes nodes;
+    private final Ensemble ensemble;
 
-    /** A faster form of the same trees, or null if they are too large for it. */
-    private final @Nullable BitSlicedTrees sliced;
-
-    Trees(TreeNodes nodes) {
-        this.nodes = nodes;
-        this.sliced = BitSlicedTrees.of(nodes);
+    Trees(Ensemble ensemble) {
+        this.ensemble = ensemble;
     }
 
     /** Describes a tree node for the {@link Builder}. */
@@ -70,21 +65,22 @@ public final class Trees {
 
     /** {@return the column names} */
     public List<String> columns() {
-        return nodes.columns();
+        return ensemble.columns();
     }
 
     /** {@return the number of scores} */
     public int outputs() {
-        return nodes.outputs();
+        return ensemble.outputs();
     }
 
     /** {@return the number of trees} */
     public int size() {
-        return nodes.trees();
+        return ensemble.nodes().trees();
     }
 
     /** {@return the number of splits on each column, omitting unused columns} */
     public SortedMap<String, Integer> asked() {
+        TreeNodes nodes = ensemble.nodes();
         SortedMap<String, Integer> asked = new TreeMap<>();
         for (int node = 0; node < nodes.size(); node++) {
             if (!nodes.isLeaf(node)) {
@@ -96,7 +92,7 @@ public final class Trees {
 
     /** {@return trees with one output: the second output minus the first} */
     public Trees difference() {
-        return new Trees(nodes.difference());
+        return new Trees(new Ensemble(ensemble.nodes().difference()));
     }
 
     /**
@@ -107,20 +103,7 @@ public final class Trees {
      * @throws IllegalArgumentException if a value exceeds the supported range
      */
     public Trees times(double factor) {
-        return new Trees(nodes.times(factor));
-    }
-
-    /** Returns the trees of the first {@code count} outputs. */
-    Trees outputs(int count) {
-        double[] base = new double[count];
-        Arrays.setAll(base, nodes::base);
-        TreeNodes.Builder fewer = new TreeNodes.Builder(columns(), base);
-        for (int tree = 0; tree < nodes.trees(); tree++) {
-            if (nodes.output(tree) < count) {
-                fewer.copy(nodes.output(tree), nodes, tree);
-            }
-        }
-        return new Trees(fewer.build());
+        return new Trees(new Ensemble(ensemble.nodes().times(factor)));
     }
 
     /**
@@ -130,16 +113,7 @@ public final class Trees {
      * @return the first output for each row
      */
     public double[] score(float[][] rows) {
-        double[] first = new double[rows.length];
-        Scratch scratch = new Scratch(columns().size(), outputs());
-        for (int from = 0; from < rows.length; from += BitSlicedTrees.ROWS) {
-            float[][] some = Arrays.copyOfRange(rows, from, Math.min(rows.length, from + BitSlicedTrees.ROWS));
-            score(some, some.length, scratch);
-            for (int row = 0; row < some.length; row++) {
-                first[from + row] = scratch.scores[row * outputs()];
-            }
-        }
-        return first;
+        return ensemble.score(rows);
     }
 
     /**
@@ -149,44 +123,22 @@ public final class Trees {
      * @return the first output
      */
     public double score(float[] row) {
-        double[] scores = new double[outputs()];
-        Arrays.setAll(scores, nodes::base);
-        if (sliced == null || !sliced.add(row, new long[row.length], scores, 0)) {
-            nodes.score(row, scores, 0);
-        }
-        return scores[0];
+        return ensemble.score(row);
     }
 
-    /** Reusable buffers for scoring. Not thread-safe. */
-    static final class Scratch {
-        private final BitSlicedTrees.Scratch sliced;
-        /** One score per output, row by row. */
-        final double[] scores;
-
-        Scratch(int columns, int outputs) {
-            sliced = new BitSlicedTrees.Scratch(columns);
-            scores = new double[BitSlicedTrees.ROWS * outputs];
-        }
+    /** Returns whether another object is a view of the same ensemble, such as a second result of {@link Model#trees()}. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Trees trees && ensemble.equals(trees.ensemble);
     }
 
-    /** Writes the scores of the first {@code count} rows, at most {@link BitSlicedTrees#ROWS}. */
-    void score(float[][] rows, int count, Scratch scratch) {
-        int outputs = outputs();
-        if (sliced != null) {
-            for (int i = 0; i < count * outputs; i++) {
-                scratch.scores[i] = nodes.base(i % outputs);
-            }
-            if (sliced.add(rows, count, scratch.sliced, scratch.scores)) {
-                return;
-            }
-        }
-        for (int row = 0; row < count; row++) {
-            nodes.score(rows[row], scratch.scores, row * outputs);
-        }
+    @Override
+    public int hashCode() {
+        return ensemble.hashCode();
     }
 
-    TreeNodes nodes() {
-        return nodes;
+    Ensemble ensemble() {
+        return ensemble;
     }
 
     /** Collects trees. Not thread-safe. */
@@ -209,9 +161,9 @@ public final class Trees {
                 throw new IllegalArgumentException(
                         "trees of " + others.outputs() + " outputs over " + others.columns());
             }
-            nodes.addBase(output, others.nodes.base(0));
+            nodes.addBase(output, others.ensemble.nodes().base(0));
             for (int tree = 0; tree < others.size(); tree++) {
-                nodes.copy(output, others.nodes, tree);
+                nodes.copy(output, others.ensemble.nodes(), tree);
             }
             return this;
         }
@@ -231,7 +183,7 @@ public final class Trees {
 
         /** {@return the trees added so far} */
         public Trees build() {
-            return new Trees(nodes.build());
+            return new Trees(new Ensemble(nodes.build()));
         }
 
         private int add(Node node) {

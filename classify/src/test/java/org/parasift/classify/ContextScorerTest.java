@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 
 class ContextScorerTest {
@@ -30,7 +31,7 @@ class ContextScorerTest {
             double score = -0.25 + (row[before] < 0 ? -2 : 3) + (row[first] < 0 ? -0.5 : 0.5);
             double foreign = row[foreignProse] - 1;
             assertThat(verdicts.get(p).probability("spam"))
-                    .isCloseTo(Link.logistic(Math.max(score, foreign)), within(1e-6));
+                    .isCloseTo(Logistic.of(Math.max(score, foreign)), within(1e-6));
         }
     }
 
@@ -46,7 +47,7 @@ class ContextScorerTest {
         for (int p = 0; p < LINES.size(); p++) {
             float[] row = rows.row(p);
             double score = Math.max(-0.25 + (row[before] < 0 ? -2 : 3), -0.5 + (row[after] < 0 ? 2 : -1));
-            assertThat(verdicts.get(p).probability("spam")).isCloseTo(Link.logistic(score), within(1e-6));
+            assertThat(verdicts.get(p).probability("spam")).isCloseTo(Logistic.of(score), within(1e-6));
         }
     }
 

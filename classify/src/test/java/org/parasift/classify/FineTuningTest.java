@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 

@@ -20,6 +20,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.FeatureNames;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Page;
@@ -130,7 +131,7 @@ class ModelFormatPageTest {
                 known,
                 weights);
         assertThat(ParagraphClassifier.of(model).classifyText(text).probability("spam"))
-                .isCloseTo(Link.logistic(score), within(ROUNDED));
+                .isCloseTo(Logistic.of(score), within(ROUNDED));
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;

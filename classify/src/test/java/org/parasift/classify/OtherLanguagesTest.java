@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -59,7 +60,7 @@ class OtherLanguagesTest {
             double sum =
                     why.reasons().stream().mapToDouble(Reason::contribution).sum();
             assertThat(sum).isCloseTo(why.score(), within(1e-6));
-            assertThat(Link.logistic(sum)).isCloseTo(why.verdict().probability("spam"), within(1e-6));
+            assertThat(Logistic.of(sum)).isCloseTo(why.verdict().probability("spam"), within(1e-6));
         }
     }
 

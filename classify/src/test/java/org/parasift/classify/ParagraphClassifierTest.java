@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
 
@@ -113,9 +114,9 @@ class ParagraphClassifierTest {
             double greatest = Math.max(
                     requireNonNull(all.scored()).scores[0],
                     Math.max(requireNonNull(all.scored()).scores[1], requireNonNull(all.scored()).scores[2]));
-            assertThat(all.probability(1)).isEqualTo(Link.logistic(greatest));
+            assertThat(all.probability(1)).isEqualTo(Logistic.of(greatest));
             assertThat(fewer.probability(1))
-                    .isEqualTo(Link.logistic(
+                    .isEqualTo(Logistic.of(
                             Math.max(requireNonNull(all.scored()).scores[0], requireNonNull(all.scored()).scores[1])));
             bySubject |= greatest == requireNonNull(all.scored()).scores[2];
         }
@@ -137,7 +138,7 @@ class ParagraphClassifierTest {
         Verdict unknown = classifier.classifyText("Arkadz Valoshkin");
         assertThat(unknown.decision()).isEqualTo(Decision.REVIEW);
         assertThat(unknown.basis()).isEqualTo(Basis.UNKNOWN_WORDS);
-        assertThat(unknown.probability("spam")).isCloseTo(Link.logistic(2), within(1e-12));
+        assertThat(unknown.probability("spam")).isCloseTo(Logistic.of(2), within(1e-12));
         Verdict read = classifier.classifyText("Troops");
         assertThat(read.decision()).isEqualTo(Decision.DROP);
         assertThat(read.basis()).isEqualTo(Basis.PARAGRAPH);

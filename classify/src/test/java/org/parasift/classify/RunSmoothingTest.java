@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.score.RunGains;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {
@@ -68,7 +69,7 @@ class RunSmoothingTest {
         int raised = 0;
         for (int i = 0; i < 2 * paragraphs.size(); i++) {
             int p = i < paragraphs.size() ? i : random.nextInt(paragraphs.size());
-            double gain = smoothing.gain(scores, 2, p, paragraphs.size());
+            double gain = RunGains.gain(smoothing, scores, 2, p, paragraphs.size());
             smoothed.classify(p);
             assertThat(requireNonNull(smoothed.scored()).scores[0]).isEqualTo(scores[2 * p]);
             assertThat(requireNonNull(smoothed.scored()).scores[1]).isEqualTo(scores[2 * p + 1] + gain);
@@ -107,7 +108,7 @@ class RunSmoothingTest {
     private static double[] smoothed(RunSmoothing smoothing, double[] scores) {
         double[] smoothed = new double[scores.length];
         for (int p = 0; p < scores.length; p++) {
-            smoothed[p] = scores[p] + smoothing.gain(scores, 1, p, scores.length);
+            smoothed[p] = scores[p] + RunGains.gain(smoothing, scores, 1, p, scores.length);
         }
         return smoothed;
     }

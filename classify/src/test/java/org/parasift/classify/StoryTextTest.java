@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.columns.VoiceColumns;
 
 /** Specifies what the built-in model keeps and drops after the end of a short story. */
 class StoryTextTest {

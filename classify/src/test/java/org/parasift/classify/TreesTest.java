@@ -13,6 +13,7 @@ import org.parasift.classify.Trees.Node;
 import org.parasift.classify.Trees.Node.Leaf;
 import org.parasift.classify.Trees.Node.Split;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
+import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.classify.internal.tree.TreeNodes;
 
 class TreesTest {
@@ -61,13 +62,13 @@ class TreesTest {
                 builder.tree(i % 3, randomTree(random, i % 3 == 2 ? Math.min(2, deepest) : deepest));
             }
             Trees trees = builder.build();
-            Trees.Scratch scratch = new Trees.Scratch(4, 3);
+            Ensemble.Scratch scratch = new Ensemble.Scratch(4, 3);
             for (int count = 1; count <= BitSlicedTrees.ROWS; count++) {
                 float[][] rows = new float[count][];
                 for (int r = 0; r < count; r++) {
                     rows[r] = randomRow(random, count % 4 == 0);
                 }
-                trees.score(rows, count, scratch);
+                trees.ensemble().score(rows, count, scratch);
                 for (int r = 0; r < count; r++) {
                     assertThat(Arrays.copyOfRange(scratch.scores, 3 * r, 3 * r + 3))
                             .containsExactly(score(trees, rows[r]));
@@ -86,7 +87,7 @@ class TreesTest {
             builder.tree(i % 2, new Split(i % 2 + i % 3, threshold, false, new Leaf(i, 1), new Leaf(-i - 1, 1)));
         }
         Trees trees = builder.build();
-        Trees.Scratch scratch = new Trees.Scratch(4, 2);
+        Ensemble.Scratch scratch = new Ensemble.Scratch(4, 2);
         // The first output uses columns 0 to 2, and the second 1 to 3.
         for (int varied = 0; varied < 4; varied++) {
             for (int count = 1; count <= BitSlicedTrees.ROWS; count++) {
@@ -95,7 +96,7 @@ class TreesTest {
                     rows[r] = new float[] {3, 1, 6, 4};
                     rows[r][varied] = r + 1 < count ? 5 : random.nextInt(10);
                 }
-                trees.score(rows, count, scratch);
+                trees.ensemble().score(rows, count, scratch);
                 for (int r = 0; r < count; r++) {
                     assertThat(Arrays.copyOfRange(scratch.scores, 2 * r, 2 * r + 2))
                             .containsExactly(score(trees, rows[r]));
@@ -118,8 +119,8 @@ class TreesTest {
         float[][] rows = new float[numbers.length][];
         Arrays.setAll(rows, r -> new float[] {numbers[r]});
         for (int count = 1; count <= rows.length; count++) {
-            Trees.Scratch scratch = new Trees.Scratch(1, 1);
-            trees.score(rows, count, scratch);
+            Ensemble.Scratch scratch = new Ensemble.Scratch(1, 1);
+            trees.ensemble().score(rows, count, scratch);
             for (int r = 0; r < count; r++) {
                 assertThat(scratch.scores[r]).isEqualTo(trees.score(rows[r]));
             }
@@ -138,7 +139,7 @@ class TreesTest {
         for (int n = 0; n < 500; n++) {
             float[] row = randomRow(random);
             for (int output = 0; output < 2; output++) {
-                double rest = trees.nodes().contributions(row, output, contributions);
+                double rest = trees.ensemble().nodes().contributions(row, output, contributions);
                 double sum = contributions[3] + contributions[1] + rest + contributions[0] + contributions[2];
                 assertThat(sum).isEqualTo(score(trees, row)[output]);
             }
@@ -170,7 +171,7 @@ class TreesTest {
         Node root = new Split(1, 0.5f, false, new Leaf(-1, 3), new Leaf(2, 1));
         Trees trees = Trees.builder(COLUMNS, new double[] {0}).tree(0, root).build();
         double[] contributions = new double[4];
-        double rest = trees.nodes().contributions(new float[] {9, 1, 9, 9}, 0, contributions);
+        double rest = trees.ensemble().nodes().contributions(new float[] {9, 1, 9, 9}, 0, contributions);
         assertThat(rest).isEqualTo(-0.25);
         assertThat(contributions).containsExactly(0, 2.25, 0, 0);
     }
@@ -190,13 +191,14 @@ class TreesTest {
             before = split;
         }
         deep.link(before, deep.leaf(1000));
-        assertThat(score(new Trees(deep.build()), 300_000, 0, 0, 0)).containsExactly(1000);
+        assertThat(score(new Trees(new Ensemble(deep.build())), 300_000, 0, 0, 0))
+                .containsExactly(1000);
         TreeNodes.Builder many = new TreeNodes.Builder(COLUMNS, new double[] {0});
         for (int i = 0; i < 200_000; i++) {
             many.begin(0);
             many.leaf(0.0078125);
         }
-        assertThat(score(new Trees(many.build()), 0, 0, 0, 0)).containsExactly(1562.5);
+        assertThat(score(new Trees(new Ensemble(many.build())), 0, 0, 0, 0)).containsExactly(1562.5);
     }
 
     @Test
@@ -244,7 +246,7 @@ class TreesTest {
 
     private static double[] score(Trees trees, float... row) {
         double[] scores = new double[trees.outputs()];
-        trees.nodes().score(row, scores, 0);
+        trees.ensemble().nodes().score(row, scores, 0);
         return scores;
     }
 }

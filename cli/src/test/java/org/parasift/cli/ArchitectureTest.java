@@ -3,6 +3,7 @@ package org.parasift.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
@@ -19,6 +20,18 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Calibration;
+import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.Link;
+import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.Reason;
+import org.parasift.classify.RunSmoothing;
+import org.parasift.classify.Topic;
+import org.parasift.classify.Verdict;
 import org.parasift.cli.command.Verbs;
 
 /** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
@@ -30,6 +43,22 @@ class ArchitectureTest {
     };
     private static final String[] SHIPPED = {
         "org.parasift.text..", "org.parasift.token..", "org.parasift.features..", "org.parasift.classify.."
+    };
+
+    /** The only types of the {@code classify} API that its internal packages may use. */
+    private static final Class<?>[] VALUE_TYPES = {
+        Basis.class,
+        Calibration.class,
+        Decision.class,
+        DecisionPolicy.class,
+        Explanation.class,
+        FixedRule.class,
+        Link.class,
+        ModelFormatException.class,
+        Reason.class,
+        RunSmoothing.class,
+        Topic.class,
+        Verdict.class
     };
 
     @ArchTest
@@ -62,12 +91,16 @@ class ArchitectureTest {
             .whereLayer("token")
             .mayOnlyBeAccessedByLayers("features", "classify", "train", "cli");
 
-    /** {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. */
+    /**
+     * {@code Verbs} is public API, so it stays in the package that the commands depend on although it creates them. The
+     * value types of {@code classify} likewise stay next to the classes that call its internal packages.
+     */
     @ArchTest
     static final ArchRule packagesHaveNoCycles = slices().matching("org.parasift.(**)")
             .should()
             .beFreeOfCycles()
-            .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"));
+            .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
+            .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
 
     @ArchTest
     static final ArchRule generalTrainingDoesNotDependOnTheBuiltInModelTrainers = noClasses()

@@ -1,8 +1,9 @@
 /**
- * Features of the blocks of a web page, in any language.
+ * Scores the blocks of a web page, in any language. Internal: may change in any release.
  *
- * <p>Start with {@code BlockFeatures}. It reads a {@code PageTree} through {@code BlockText} and {@code BlockLayout}.
- * {@code StoryParts} finds the headline, standfirst and captions.
+ * <p>Start with {@code BlockScores}, which applies a {@code BlockModel} to {@code BlockRows}. {@code BlockFeatures}
+ * computes the rows from a {@code PageTree}, through {@code BlockText} and {@code BlockLayout}. {@code StoryParts} finds
+ * the headline, standfirst and captions.
  */
 @NullMarked
 package org.parasift.classify.internal.markup;

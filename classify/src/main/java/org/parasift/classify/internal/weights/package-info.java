@@ -1,7 +1,8 @@
 /**
- * Stores linear weights compactly. Internal: may change in any release.
+ * Stores and applies linear weights. Internal: may change in any release.
  *
- * <p>{@code Quantization} rounds weights to integers; {@code InlineWeights} stores them next to their keys.
+ * <p>Start with {@code LinearWeights}; {@code WeightChanges} derives new weights from it. {@code Quantization} rounds
+ * weights to integers, and {@code InlineWeights} stores them next to their keys.
  */
 @NullMarked
 package org.parasift.classify.internal.weights;

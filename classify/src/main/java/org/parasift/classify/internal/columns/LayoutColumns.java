@@ -1,0 +1,279 @@
+package org.parasift.classify.internal.columns;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.LineForm;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.text.Paragraph;
+
+/**
+ * Second-stage features for line forms, tables, comment sections, repeated blocks, error pages and the sentences within a paragraph.
+ * A model has them if its recipe has the text scores {@code page}, {@code comment}, {@code notice} and {@code error-page}; the
+ * second-stage trees then learn what each {@link LineForm} means. Owned by one thread.
+ */
+public final class LayoutColumns {
+    private static final List<String> SCORES =
+            List.of("text:spam", "text:page", "text:comment", "text:notice", "text:error-page");
+    private static final int SPAM = 0;
+    private static final int PAGE = 1;
+    private static final int COMMENT = 2;
+    private static final int NOTICE = 3;
+    private static final int ERROR = 4;
+
+    private static final int FORMS = LineForm.values().length;
+
+    public static final List<String> NAMES = Stream.of(
+                    Stream.of(LineForm.values()).map(LineForm::feature),
+                    named("line:", "table update comment-marker copies copies-before sentences best-sentence"),
+                    named("line:", "best-sentence-page best-sentence-notice best-sentence-chars worst-sentence"),
+                    named("context:", "error-page links-around numbers-around from-headline after-comment-marker"),
+                    named("context:", "comment-markers comments-around page-before page-after"),
+                    VoiceColumns.NAMES.stream())
+            .flatMap(names -> names)
+            .toList();
+
+    private static final Pattern COMMENT_MARKER = Pattern.compile(
+            "(?i)\\W*(?:(?:\\d+ |readers?'? |top |all |your )?"
+                    + "(?:comments?|responses|replies|discussion)\\W*\\d*\\W*|\\d+ (?:thoughts|responses|comments|replies) (?:on|to) .*"
+                    + "|(?:join the|what (?:our )?readers) \\w+|(?:like\\W+|log in to |leave a )?reply(?:\\W+(?:share|report|like))*\\W*|(?:\\S+ ){1,3}(?:says|wrote):)");
+    private static final Pattern TIMESTAMP = Pattern.compile("(?i)\\W?(?:[\\w ,(]{0,28}?\\d{1,2}[:.]\\d\\d"
+            + "(?: ?[ap]\\.?m\\b\\.?)?(?: (?-i:[A-Z]{2,4})\\b| local time)?|(?:update|latest|breaking)[\\w ,(]{0,24}(?=\\)?:))"
+            + "[\\])]?(?: ?[:.|–—-])? (?=(?-i:[\\p{Lu}\"“]).{10})");
+    private static final Pattern ATTRIBUTION = Pattern.compile("\\b(?:said|says|according to)\\b");
+    private static final Pattern NUMBER = Pattern.compile("[-+−]?[$€£]?\\d[\\d.,]*+ ?(?:%|\\p{L}{1,8})?");
+
+    private static final int SHORT_LINE = 50;
+    private static final int LONGEST_CELL = 20;
+    private static final int SHORTEST_SENTENCE = 25;
+    private static final int PROSE = 60;
+    private static final int FAR = 40;
+
+    /** Paragraphs with a lower first-stage score are kept anyway, so their sentences are not scored. */
+    private static final double CLEARLY_STORY = -3.5;
+
+    /** Text with a lower error-page score is clearly not an error message. */
+    private static final float UNLIKE_ERROR = -6;
+
+    private static final float NONE = SentenceScores.NONE;
+
+    private final boolean legacy;
+    private final int[] scoreColumns;
+    private final SentenceScores sentences;
+    private final UnseparatedSentences unseparated;
+    private final VoiceColumns voice = new VoiceColumns();
+    private final Map<String, int[]> copies = new HashMap<>();
+
+    /** Counts paragraphs by length, so that those with a unique length need no hashing. */
+    private final int[] lengths = new int[512];
+
+    private final Matcher commentMarker = COMMENT_MARKER.matcher("");
+    private final Matcher timestamp = TIMESTAMP.matcher("");
+    private final Matcher number = NUMBER.matcher("");
+
+    private @Nullable Layout layout;
+    private Line[] lines = {};
+    private int size;
+    private int headline;
+    private boolean errorPage;
+
+    private static final class Line {
+        final float[] scores = new float[SCORES.size()];
+        String text = "";
+        double first;
+
+        @Nullable
+        LineForm form;
+
+        boolean isCommentMarker;
+        boolean isNumber;
+        int copiesBefore;
+        int[] copies = {};
+        int afterCommentMarker;
+        String storySentence = "";
+
+        /** Whether {@link #storySentence} is final, even if it is empty. */
+        boolean searched;
+    }
+
+    /** Creates the columns; {@code legacy} selects the sentence handling of stored models that predate {@link VoiceColumns}. */
+    public LayoutColumns(FeatureExtractor extractor, boolean legacy) {
+        this.legacy = legacy;
+        scoreColumns = SCORES.stream().mapToInt(extractor.columns()::indexOf).toArray();
+        SentenceScorer scorer =
+                new SentenceScorer(extractor, scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE]);
+        sentences = new SentenceScores(scorer);
+        unseparated = new UnseparatedSentences(scorer);
+    }
+
+    /** Returns whether a model with these first-stage columns has layout features. */
+    public static boolean applyTo(List<String> columns) {
+        return columns.containsAll(SCORES);
+    }
+
+    private static Stream<String> named(String prefix, String names) {
+        return Stream.of(names.split(" ", -1)).map(prefix::concat);
+    }
+
+    /** Sets the layout of the open text; null for a text that is not an article, which then has no second stage. */
+    public void set(@Nullable Layout next) {
+        layout = next;
+        errorPage = false;
+        size = next == null ? 0 : next.article().paragraphs().size();
+        if (lines.length < size) {
+            int old = lines.length;
+            lines = Arrays.copyOf(lines, size);
+            for (int p = old; p < size; p++) {
+                lines[p] = new Line();
+            }
+        }
+    }
+
+    /** Records the text scores in a paragraph's first-stage row. */
+    public void note(int paragraph, float[] row) {
+        for (int s = 0; paragraph < size && s < scoreColumns.length; s++) {
+            lines[paragraph].scores[s] = row[scoreColumns[s]];
+        }
+    }
+
+    /** Analyzes the whole text once all paragraphs have been noted; {@code first} has {@code outputs} scores for each. */
+    public void open(double[] first, int outputs) {
+        if (layout == null) {
+            return;
+        }
+        voice.open(size);
+        copies.clear();
+        Arrays.fill(lengths, 0);
+        for (Paragraph paragraph : layout.article().paragraphs()) {
+            lengths[paragraph.length() % lengths.length]++;
+        }
+        headline = -1;
+        int distance = FAR;
+        for (int p = 0; p < size; p++) {
+            Line line = lines[p];
+            line.text = layout.article().text(p);
+            voice.add(line.text, line.scores[COMMENT], line.scores[NOTICE]);
+            line.first = first[p * outputs];
+            line.storySentence = "";
+            line.searched = false;
+            line.form = LineForm.at(p, layout.forms());
+            headline = line.form == LineForm.HEADLINE ? p : headline;
+            line.isCommentMarker = line.text.length() <= SHORT_LINE
+                    && commentMarker.reset(line.text).matches();
+            line.isNumber = line.text.length() <= LONGEST_CELL
+                    && number.reset(line.text).matches();
+            // Short lines such as sub-headings recur legitimately.
+            line.copies = line.text.length() < SHORTEST_SENTENCE || lengths[line.text.length() % lengths.length] == 1
+                    ? new int[1]
+                    : copies.computeIfAbsent(line.text, text -> new int[1]);
+            line.copiesBefore = line.copies[0]++;
+            line.afterCommentMarker = distance;
+            distance = line.isCommentMarker ? 1 : Math.min(FAR, distance + 1);
+        }
+        errorPage = findErrorPage();
+    }
+
+    /** An error page has an error message, no paragraph that is clearly a story's, and little other text that would be kept. */
+    private boolean findErrorPage() {
+        boolean message = false;
+        double balance = 0;
+        for (int p = 0; p < size; p++) {
+            Line line = lines[p];
+            float error = line.scores[ERROR];
+            message |= error > 0;
+            if (error > 0 || line.first < 0) {
+                if (line.text.length() >= PROSE && error < UNLIKE_ERROR && line.scores[PAGE] < 0) {
+                    return false;
+                }
+                balance += line.text.length() * Math.max(-1, Math.min(1, 1 - 2 * error / UNLIKE_ERROR));
+            }
+        }
+        // News about blocked sites quotes error messages, but error pages cite no sources.
+        return message
+                && balance > 0
+                && Arrays.stream(lines, 0, size)
+                        .noneMatch(line -> ATTRIBUTION.matcher(line.text).find());
+    }
+
+    /** Returns the text of a paragraph of the open article. */
+    public String text(int paragraph) {
+        return paragraph < size ? lines[paragraph].text : "";
+    }
+
+    public boolean isErrorPage() {
+        return errorPage;
+    }
+
+    /** Writes a paragraph's values, in the order of {@link #NAMES}. */
+    public void fill(int p, float[] into, int from) {
+        Arrays.fill(into, from, from + NAMES.size(), 0);
+        if (layout == null) {
+            return;
+        }
+        Line line = lines[p];
+        if (line.form != null) {
+            into[from + line.form.ordinal()] = 1;
+        }
+        int textStart = line.first > CLEARLY_STORY && timestamp.reset(line.text).lookingAt() ? timestamp.end() : 0;
+        int at = from + FORMS;
+        into[at++] = layout.isTable(p) ? 1 : 0;
+        into[at++] = textStart > 0 ? 1 : 0;
+        into[at++] = line.isCommentMarker ? 1 : 0;
+        into[at++] = line.copies[0];
+        into[at++] = line.copiesBefore;
+        sentences.open(line.text, textStart, line.first > CLEARLY_STORY, into);
+        at = sentences.fill(into, at);
+        if (legacy) {
+            line.storySentence = sentences.legacyStorySentence();
+            line.searched = true;
+        } else {
+            // Corrections and link text paraphrase the story without being part of it.
+            line.searched = line.form == LineForm.NOTE || line.form == LineForm.LINKS;
+            line.storySentence = line.searched ? "" : sentences.storySentence();
+        }
+        int links = 0;
+        int numbers = 0;
+        int markers = 0;
+        int prose = 0;
+        float comments = 0;
+        for (int q = Math.max(0, p - 5); q < Math.min(size, p + 6); q++) {
+            Line near = lines[q];
+            links += near.form == LineForm.LINKS && q != p && Math.abs(q - p) <= 2 ? 1 : 0;
+            numbers += near.isNumber ? 1 : 0;
+            markers += near.isCommentMarker ? 1 : 0;
+            if (q >= p - 1 && near.text.length() >= PROSE) {
+                prose++;
+                comments += near.scores[COMMENT];
+            }
+        }
+        into[at++] = errorPage ? 1 : 0;
+        into[at++] = links;
+        into[at++] = numbers;
+        into[at++] = headline < 0 ? FAR + 1 : Math.max(-FAR, Math.min(FAR, p - headline));
+        into[at++] = line.afterCommentMarker;
+        into[at++] = markers;
+        into[at++] = prose == 0 ? -NONE : comments / prose;
+        into[at++] = p == 0 ? NONE : lines[p - 1].scores[PAGE];
+        into[at++] = p + 1 == size ? NONE : lines[p + 1].scores[PAGE];
+        voice.fill(p, into, at);
+    }
+
+    /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
+    public String storySentence(int p) {
+        if (p >= size) {
+            return "";
+        }
+        Line line = lines[p];
+        if (line.storySentence.isEmpty() && !line.searched) {
+            line.searched = true;
+            line.storySentence = unseparated.find(line.text);
+        }
+        return line.storySentence;
+    }
+}

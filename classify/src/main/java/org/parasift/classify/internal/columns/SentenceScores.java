@@ -1,0 +1,105 @@
+package org.parasift.classify.internal.columns;
+
+import org.parasift.classify.internal.columns.SentenceScorer.Scores;
+import org.parasift.classify.internal.text.SentenceEnds;
+
+/** Scores each sentence of a paragraph, so that attached boilerplate does not hide a story sentence. Not thread-safe. */
+final class SentenceScores {
+    /** The placeholder for the score of a missing sentence or neighbour. */
+    static final float NONE = 12;
+
+    private static final Scores MISSING = new Scores(NONE, NONE, NONE);
+    private static final int SHORTEST = 12;
+    private static final int PROSE = 60;
+    private static final int MAX_SENTENCES = 24;
+
+    private final SentenceScorer scorer;
+
+    private String text = "";
+    private int start;
+    private int count;
+    private Scores first = MISSING;
+    private int firstLength;
+    private float highestSpam;
+    private float highestPage;
+    private Scores best = MISSING;
+
+    private int bestStart;
+    private int bestEnd;
+
+    SentenceScores(SentenceScorer scorer) {
+        this.scorer = scorer;
+    }
+
+    /**
+     * Scores a paragraph's sentences, or all of it as one unless {@code split}. The text starts at {@code textStart},
+     * after any timestamp, and {@code row} starts with the paragraph's first-stage values.
+     */
+    void open(String paragraph, int textStart, boolean split, float[] row) {
+        text = paragraph;
+        start = textStart;
+        count = 0;
+        best = MISSING;
+        bestStart = 0;
+        bestEnd = 0;
+        highestSpam = -NONE;
+        highestPage = -NONE;
+        int from = start;
+        while (from < text.length() && count < MAX_SENTENCES) {
+            int end = split ? SentenceEnds.next(text, from) : text.length();
+            Scores scores = end - from < text.length() ? scorer.score(text.substring(from, end)) : scorer.read(row);
+            if (count++ == 0) {
+                first = scores;
+                firstLength = end - from;
+            }
+            if (end - from >= SHORTEST
+                    && SentenceEnds.isTerminated(text, end)
+                    && scores.boilerplate() < best.boilerplate()) {
+                best = scores;
+                bestStart = from;
+                bestEnd = end;
+            }
+            highestSpam = Math.max(highestSpam, scores.spam());
+            highestPage = Math.max(highestPage, scores.page());
+            from = text.startsWith(" ", end) ? end + 1 : end;
+        }
+    }
+
+    /** Writes the sentence count, the best sentence's scores and length, and the highest spam score; returns the next position. */
+    int fill(float[] into, int from) {
+        int at = from;
+        into[at++] = count;
+        into[at++] = best.spam();
+        into[at++] = best.page();
+        into[at++] = best.notice();
+        into[at++] = bestEnd - bestStart;
+        into[at++] = highestSpam;
+        return at;
+    }
+
+    /** Returns the most story-like sentence if the paragraph also has boilerplate wording, or an empty string. */
+    String storySentence() {
+        float highest = Math.max(highestSpam, highestPage);
+        boolean beforePrompt = highest >= SentenceScorer.PROMPT && bestStart == start;
+        boolean isStory = beforePrompt ? best.isPossiblyStory() : best.isProbablyStory();
+        // Biographies and appeals also have story-like sentences, but they open with one about the author or outlet.
+        boolean opensAsNotice = !first.isPossiblyStory() && !opensWithShortPrompt();
+        boolean isClear = highestSpam >= SentenceScorer.PROMPT && best.isClearlyStory();
+        return bestIf(isStory && (!opensAsNotice || isClear), highest);
+    }
+
+    /** Applies the stricter test that models without {@link VoiceColumns} were calibrated with. Their predictions depend on it. */
+    String legacyStorySentence() {
+        return bestIf(best.isProbablyStory() && (first.boilerplate() <= 0 || opensWithShortPrompt()), highestSpam);
+    }
+
+    private boolean opensWithShortPrompt() {
+        return first.spam() >= SentenceScorer.PROMPT && firstLength <= PROSE;
+    }
+
+    private String bestIf(boolean isStory, float highest) {
+        boolean mixed =
+                isStory && (highest > 1 || start > 0) && (bestStart == start || text.charAt(bestEnd - 1) != '?');
+        return mixed ? text.substring(bestStart, bestEnd) : "";
+    }
+}

@@ -1,0 +1,60 @@
+package org.parasift.classify.internal.format;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.classify.Calibration;
+
+/** Reads and writes the {@code CALI} section of a model file. */
+public final class CalibrationSection {
+    private static final int NONE = 0;
+    private static final int PLATT = 1;
+    private static final int ISOTONIC = 2;
+    private static final int PER_LABEL = 3;
+
+    private CalibrationSection() {}
+
+    public static void write(Calibration calibration, ModelWriter to) throws IOException {
+        if (calibration instanceof Calibration.PerLabel perLabel) {
+            to.writeByte(PER_LABEL);
+            to.writeAll(perLabel.curves(), curve -> write(curve, to));
+        } else if (calibration instanceof Calibration.Platt platt) {
+            to.writeByte(PLATT);
+            to.writeDouble(platt.slope());
+            to.writeDouble(platt.intercept());
+        } else if (calibration instanceof Calibration.Isotonic isotonic) {
+            to.writeByte(ISOTONIC);
+            to.writeInt(isotonic.from().size());
+            for (int i = 0; i < isotonic.from().size(); i++) {
+                to.writeDouble(isotonic.from().get(i));
+                to.writeDouble(isotonic.to().get(i));
+            }
+        } else {
+            to.writeByte(NONE);
+        }
+    }
+
+    public static Calibration read(ModelReader from) {
+        int kind = from.readChoice(PER_LABEL + 1, "calibration");
+        return kind == PER_LABEL
+                ? new Calibration.PerLabel(
+                        from.readList(1, "curves", () -> curve(from.readChoice(PER_LABEL, "curve"), from)))
+                : curve(kind, from);
+    }
+
+    private static Calibration.Curve curve(int kind, ModelReader from) {
+        return switch (kind) {
+            case NONE -> Calibration.NONE;
+            case PLATT -> new Calibration.Platt(from.readDouble("slope"), from.readDouble("intercept"));
+            default -> {
+                List<Double> before = new ArrayList<>();
+                List<Double> after = new ArrayList<>();
+                for (int points = from.readCount(16, "points"); points > 0; points--) {
+                    before.add(from.readDouble("point"));
+                    after.add(from.readDouble("point"));
+                }
+                yield new Calibration.Isotonic(before, after);
+            }
+        };
+    }
+}

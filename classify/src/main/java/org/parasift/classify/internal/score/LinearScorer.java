@@ -1,0 +1,50 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.FeatureNames;
+import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
+
+/** Scores paragraphs with a linear model over the features of a recipe. */
+public record LinearScorer(LinearWeights weights) implements Scorer {
+    @Override
+    public int outputs() {
+        return weights.outputs();
+    }
+
+    @Override
+    public Worker worker(FeatureExtractor extractor, Page page) {
+        return new Worker() {
+            private final FeatureVector features = new FeatureVector();
+
+            @Override
+            public void reset(@Nullable Layout layout) {
+                // Nothing is cached between paragraphs.
+            }
+
+            @Override
+            public void score(int paragraph, double[] into) {
+                extractor.extract(page, paragraph, features);
+                weights.score(features, into);
+            }
+
+            @Override
+            public boolean knowsFeatures() {
+                return weights.knowsAny(features);
+            }
+
+            @Override
+            public List<Reason> reasons(int paragraph, int output) {
+                FeatureNames names = new FeatureNames();
+                extractor.extract(page, paragraph, names);
+                extractor.extract(page, paragraph, features);
+                return weights.reasons(features, names, output);
+            }
+        };
+    }
+}

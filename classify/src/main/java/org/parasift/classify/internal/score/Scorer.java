@@ -1,0 +1,44 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Reason;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.Page;
+
+/** The weights or trees of a text model, which compute the raw scores of paragraphs. Immutable and thread-safe. */
+public interface Scorer {
+    /** Returns the number of scores: one per label, or a single one for the second of two labels. */
+    int outputs();
+
+    /** Creates the state of one thread, for the texts that are opened in a page. */
+    Worker worker(FeatureExtractor extractor, Page page);
+
+    /** Scores the paragraphs of the open text. Owned by one thread. */
+    interface Worker {
+        /** Starts another text. The layout is null for a single text and for models that read articles as they are. */
+        void reset(@Nullable Layout layout);
+
+        /** Writes a paragraph's scores. */
+        void score(int paragraph, double[] into);
+
+        /** Returns a mutable list of the terms that sum exactly to one score, without run smoothing. */
+        List<Reason> reasons(int paragraph, int output);
+
+        /** Returns whether the last scores depend on more than a linear model's bias. */
+        default boolean knowsFeatures() {
+            return true;
+        }
+
+        /** Returns whether the scored text is an error, bot-check or region-block page. */
+        default boolean isErrorPage() {
+            return false;
+        }
+
+        /** Returns the story sentence of a scored paragraph that also has boilerplate wording, or an empty string. */
+        default String storySentence(int paragraph) {
+            return "";
+        }
+    }
+}

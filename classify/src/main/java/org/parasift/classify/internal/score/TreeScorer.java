@@ -1,0 +1,61 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.RunSmoothing;
+import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.features.FeatureExtractor;
+import org.parasift.features.Page;
+
+/**
+ * Scores paragraphs with trees over the columns of a recipe; see {@link ContextScorer}.
+ *
+ * @param trees the first stage
+ * @param smoothing the smoothing of one first-stage score
+ * @param second the second stage
+ */
+public record TreeScorer(Ensemble trees, Optional<RunSmoothing> smoothing, Optional<Ensemble> second)
+        implements Scorer {
+    public TreeScorer {
+        if (smoothing.isPresent() && smoothing.get().output() >= trees.outputs()) {
+            throw new IllegalArgumentException(smoothing.get() + " of " + trees.outputs() + " scores");
+        }
+        if (second.isPresent()
+                && (trees.outputs() < 2
+                        || second.get().outputs() > ContextScorer.MAX_OUTPUTS
+                        || !ContextScorer.accepts(trees.columns(), second.get().columns()))) {
+            throw new IllegalArgumentException("second-stage trees with "
+                    + second.get().outputs() + " scores over "
+                    + second.get().columns().size() + " columns do not match first-stage trees with " + trees.outputs()
+                    + " scores over " + trees.columns().size());
+        }
+    }
+
+    /** Checks that a recipe has the columns that the trees refer to by index. */
+    public void requireColumns(List<String> recipe) {
+        List<String> own = trees.columns();
+        int first = 0;
+        while (first < own.size() && first < recipe.size() && own.get(first).equals(recipe.get(first))) {
+            first++;
+        }
+        if (first < Math.max(own.size(), recipe.size())) {
+            throw new IllegalArgumentException("column " + (first + 1) + " is " + named(own, first)
+                    + " for the trees, but here the recipe gives " + named(recipe, first)
+                    + " (if an earlier version made the model, train, adapt or tune it again)");
+        }
+    }
+
+    private static String named(List<String> columns, int i) {
+        return i < columns.size() ? "'" + columns.get(i) + "'" : "missing";
+    }
+
+    @Override
+    public int outputs() {
+        return trees.outputs();
+    }
+
+    @Override
+    public ContextScorer worker(FeatureExtractor extractor, Page page) {
+        return new ContextScorer(trees, smoothing, second, extractor, page);
+    }
+}

@@ -1,0 +1,49 @@
+package org.parasift.classify.internal.topic;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+
+/**
+ * The multilingual part of a topic model. The word model also applies in {@code wordLanguage}. Each other
+ * supported language has a margin that is added to the log-odds.
+ */
+public record SubwordModel(FoldedSubwords weights, String wordLanguage, SortedMap<String, Double> margins) {
+    public SubwordModel {
+        margins = Collections.unmodifiableSortedMap(new TreeMap<>(margins));
+        for (double margin : margins.values()) {
+            if (!Double.isFinite(margin)) {
+                throw new IllegalArgumentException("language margin " + margin + " (expected a finite number)");
+            }
+        }
+    }
+
+    public boolean supports(String language) {
+        return usesWords(language) || margins.containsKey(language);
+    }
+
+    boolean usesWords(String language) {
+        return language.equals(wordLanguage);
+    }
+
+    double margin(String language) {
+        return margins.getOrDefault(language, 0.0);
+    }
+
+    public void write(ModelWriter to) throws IOException {
+        weights.write(to);
+        to.writeText(wordLanguage);
+        to.writeMap(margins, to::writeText, to::writeDouble);
+    }
+
+    public static SubwordModel read(ModelReader from) {
+        FoldedSubwords weights = FoldedSubwords.read(from);
+        String wordLanguage = from.readText("topic language");
+        SortedMap<String, Double> margins = from.readMap(
+                12, "topic languages", () -> from.readText("topic language"), () -> from.readDouble("language margin"));
+        return new SubwordModel(weights, wordLanguage, margins);
+    }
+}
