@@ -81,7 +81,7 @@ public final class ArticleCleaner {
      * @return the cleaned text, the removed spans and the outcome
      */
     public CleanedArticle clean(Article article) {
-        boolean rescued = exempt.test(article, classifier.title());
+        boolean rescued = exempt.test(article, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
         return new CleanedArticle(article, own, rules.classify(own, article), keepAtLeast, rescued);
     }

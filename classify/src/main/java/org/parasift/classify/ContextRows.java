@@ -31,7 +31,7 @@ public final class ContextRows {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
-        this.scorer = tree.worker(pipeline.scoring.extractor(), page);
+        this.scorer = tree.worker(pipeline.extractor(), page);
     }
 
     /**
@@ -40,11 +40,11 @@ public final class ContextRows {
      * @param article the article, including any Markdown syntax if the model has layout features
      */
     public void open(Article article) {
-        layout = pipeline.generation.hasLayout() ? new Layout(article) : null;
+        layout = pipeline.generation().hasLayout() ? new Layout(article) : null;
         scorer.reset(layout);
         page.open(
                 layout == null ? article : layout.article(),
-                pipeline.scoring.extractor().tokenizer());
+                pipeline.extractor().tokenizer());
         scorer.read();
     }
 

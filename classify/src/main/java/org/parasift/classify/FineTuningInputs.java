@@ -1,8 +1,11 @@
 package org.parasift.classify;
 
 import org.parasift.classify.internal.score.Correction;
-import org.parasift.classify.internal.score.ScoredParagraph;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segment.Scores;
+import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.features.FeatureVector;
+import org.parasift.features.Page;
 import org.parasift.text.Article;
 
 /** Receives the inputs that a {@link FineTuning} has at prediction time, in order to fit one. */
@@ -27,16 +30,16 @@ public interface FineTuningInputs {
      */
     static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
         FeatureVector features = new FeatureVector();
-        Session session = classifier.session();
-        session.open(article);
-        for (int p = 0; p < article.paragraphs().size(); p++) {
-            session.classify(p);
-            ScoredParagraph scored = session.scored();
-            if (scored != null) {
-                scored.extractor.bags(scored.page, scored.index, features);
+        Pipeline pipeline = classifier.model().pipeline();
+        SegmentTable table = pipeline.analyzer().analyze(article, classifier.settings());
+        for (int line = 0; line < table.lines(); line++) {
+            Scores scores = table.ofLine(line).prediction.scores();
+            if (scores.scorer() instanceof TextModelScorer scorer) {
+                Page page = scorer.text().page();
+                pipeline.extractor().bags(page, scores.index(), features);
                 int sparse = features.size();
-                scored.extractor.extract(scored.page, scored.index, features);
-                into.accept(p, Correction.spamScore(scored.scores), features, sparse);
+                pipeline.extractor().extract(page, scores.index(), features);
+                into.accept(line, Correction.spamScore(scores.values()), features, sparse);
             }
         }
     }

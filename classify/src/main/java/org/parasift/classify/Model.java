@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.Scorer;
@@ -384,7 +385,7 @@ public final class Model {
 
     /** {@return the inputs of second-stage trees: the recipe's dense features followed by context features} */
     public List<String> secondColumns() {
-        return ContextScorer.names(pipeline.scoring.extractor().columns());
+        return ContextScorer.names(pipeline.extractor().columns());
     }
 
     /**
@@ -424,9 +425,9 @@ public final class Model {
      * @return a copy
      */
     public Model withGolden(List<String> texts) {
-        Session session = new Session(pipeline);
+        Analyzer analyzer = pipeline.analyzer();
         List<SelfCheck> checks = texts.stream()
-                .map(text -> SelfCheck.of(text, session.scoreOnly(text)))
+                .map(text -> SelfCheck.of(text, analyzer.selfCheck(text)))
                 .toList();
         return with(new ModelMetadata(calibration(), policy(), manifest(), names(), checks));
     }

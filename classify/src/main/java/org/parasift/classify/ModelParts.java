@@ -4,9 +4,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.legacy.TreeTopicPass;
+import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
-import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
@@ -55,7 +57,7 @@ record ModelParts(
         }
         if (topic != null
                 && (link != Link.EITHER
-                        || scorer.outputs() != ScoredParagraph.TOPIC
+                        || scorer.outputs() != SegmentScorer.TOPIC
                         || !(scorer instanceof TreeScorer))) {
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
         }
@@ -77,7 +79,7 @@ record ModelParts(
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts with(@Nullable TopicFilter other) {
-        Scorer rest = scorer instanceof TreeScorer trees ? LegacyStages.withoutTopicTrees(trees) : scorer;
+        Scorer rest = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
         return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted);
     }
 

@@ -14,6 +14,8 @@ import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TreeScorer;
@@ -33,7 +35,7 @@ final class ModelSections {
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (model.pipeline().generation == Generation.NEWS_4
+        if (model.pipeline().generation() == Generation.NEWS_4
                 || model.otherLanguages().isPresent()
                 || !model.omittedRules().isEmpty()
                 || model.recipe().vectorTable().isPresent()
@@ -142,8 +144,8 @@ final class ModelSections {
                     file.optional("LANG", MarkupModel::readSections).orElse(null),
                     file.omitted());
             Model model = new Model(parts, metadata);
-            Session session = new Session(model.pipeline());
-            model.selfChecks().forEach(check -> check.verify(session.scoreOnly(check.text()), labels));
+            Analyzer analyzer = model.pipeline().analyzer();
+            model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), labels));
             return model;
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);

@@ -4,11 +4,20 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.features.LineMemory;
+import org.parasift.classify.internal.markup.BlockScores;
+import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.pipeline.RemovalReasons;
+import org.parasift.classify.internal.pipeline.ScoredPage;
+import org.parasift.classify.internal.score.MarkupScorer;
+import org.parasift.classify.internal.segment.ArticleSettings;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Prediction;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -27,12 +36,12 @@ public final class ParagraphClassifier {
     private static @Nullable ParagraphClassifier builtIn;
 
     private final Model model;
-    private final ThreadLocal<Session> sessions;
+    private final ThreadLocal<Analyzer> analyzers;
     private final ArticleSettings settings;
     private final Markup markup;
 
-    /** The predictions for {@code markup.page}, computed on first use. */
-    private volatile @Nullable PagePredictions predictions;
+    /** The markup model's scores for {@code markup.page}, computed on first use. */
+    private volatile @Nullable ScoredPage scoredPage;
 
     /** Configures web pages. The model is null for text only, and a supplier so that plain text never loads it. */
     private record Markup(
@@ -42,9 +51,9 @@ public final class ParagraphClassifier {
         static final Markup NONE = new Markup(null, false, null);
     }
 
-    private ParagraphClassifier(Model model, ThreadLocal<Session> sessions, ArticleSettings settings, Markup markup) {
+    private ParagraphClassifier(Model model, ThreadLocal<Analyzer> analyzers, ArticleSettings settings, Markup markup) {
         this.model = model;
-        this.sessions = sessions;
+        this.analyzers = analyzers;
         this.settings = settings;
         this.markup = markup;
     }
@@ -84,10 +93,9 @@ public final class ParagraphClassifier {
      * @return the classifier
      */
     public static ParagraphClassifier of(Model model) {
-        Pipeline pipeline = model.pipeline();
         return new ParagraphClassifier(
                 model,
-                ThreadLocal.withInitial(() -> new Session(pipeline)),
+                ThreadLocal.withInitial(model.pipeline()::analyzer),
                 ArticleSettings.DEFAULT,
                 model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE);
     }
@@ -137,9 +145,7 @@ public final class ParagraphClassifier {
      * @return a classifier for articles from that site
      */
     public ParagraphClassifier forSite(Supplier<String> name) {
-        return model.pipeline().usesSite
-                ? with(new ArticleSettings(LineMemory.siteKey(name.get()), settings.title(), settings.anyTopic()))
-                : this;
+        return model.pipeline().usesSite() ? with(settings.withSite(name.get())) : this;
     }
 
     /**
@@ -149,7 +155,7 @@ public final class ParagraphClassifier {
      * @return a classifier for the article with that title
      */
     public ParagraphClassifier withTitle(Supplier<String> articleTitle) {
-        return model.pipeline().topic == null ? this : with(settings.withTitle(articleTitle.get()));
+        return model.topicModel().isEmpty() ? this : with(settings.withTitle(articleTitle.get()));
     }
 
     /**
@@ -169,7 +175,7 @@ public final class ParagraphClassifier {
      * @return a classifier that predicts as {@link Model#anySubject()} does; its {@link #model()} is unchanged
      */
     public ParagraphClassifier anyTopic() {
-        return with(new ArticleSettings(settings.site(), settings.title(), true));
+        return with(settings.withAnyTopic(true));
     }
 
     /** Returns a classifier with the same settings and another model. */
@@ -177,16 +183,16 @@ public final class ParagraphClassifier {
         return of(other).with(settings).with(markup);
     }
 
-    String title() {
-        return settings.title();
+    ArticleSettings settings() {
+        return settings;
     }
 
     private ParagraphClassifier with(ArticleSettings other) {
-        return new ParagraphClassifier(model, sessions, other, markup);
+        return new ParagraphClassifier(model, analyzers, other, markup);
     }
 
     private ParagraphClassifier with(Markup other) {
-        return new ParagraphClassifier(model, sessions, settings, other);
+        return new ParagraphClassifier(model, analyzers, settings, other);
     }
 
     /**
@@ -196,9 +202,7 @@ public final class ParagraphClassifier {
      * @return the status and probability, or empty if the model has no {@linkplain Model#topicModel() topic model}
      */
     public Optional<Topic> topic(Article article) {
-        return model.pipeline().topic == null
-                ? Optional.empty()
-                : predictions(article).topic();
+        return model.topicModel().map(present -> articleTopic(article).result());
     }
 
     /**
@@ -209,7 +213,7 @@ public final class ParagraphClassifier {
      * @return the contributions by descending magnitude, positive in favour of the topic; empty if the topic is not checked
      */
     public List<Reason> explainTopic(Article article) {
-        return model.pipeline().topic == null ? List.of() : predictions(article).topicWords();
+        return model.topicModel().isEmpty() ? List.of() : articleTopic(article).words();
     }
 
     /**
@@ -220,12 +224,12 @@ public final class ParagraphClassifier {
      */
     public List<Verdict> classify(Article article) {
         if (!settings.anyTopic()) {
-            sessions.get().with(settings); // discards the cached article, so that benchmarks measure every call
+            analyzers.get().discard(); // so that benchmarks measure every call
         }
-        Predictions predicted = predictions(article);
+        SegmentTable table = analyze(article);
         List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
         for (Paragraph paragraph : article.paragraphs()) {
-            verdicts.add(predicted.verdict(paragraph));
+            verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
         }
         return verdicts;
     }
@@ -237,15 +241,18 @@ public final class ParagraphClassifier {
      * @return the prediction
      */
     public Verdict classifyText(String text) {
-        Session session = sessions.get().with(settings);
+        return verdict(analyzeText(text).get(0), new Paragraph(0, 0, 0, text.length()));
+    }
+
+    private SegmentTable analyzeText(String text) {
         // These models have learned that a headline on its own is a story, but only their second stage knows it.
-        Article line = model.pipeline().generation == Generation.NEWS_4 ? ParagraphSplitter.split("", text) : null;
-        if (line != null && line.paragraphs().size() == 1) {
-            session.open(line);
-        } else {
-            session.open(text);
+        if (model.pipeline().generation() == Generation.NEWS_4) {
+            Article line = ParagraphSplitter.split("", text);
+            if (line.paragraphs().size() == 1) {
+                return analyzers.get().analyze(line, settings);
+            }
         }
-        return session.decide(0, Double.NaN).toVerdict(new Paragraph(0, 0, 0, text.length()));
+        return analyzers.get().analyze(text, settings);
     }
 
     /**
@@ -256,7 +263,7 @@ public final class ParagraphClassifier {
      * @return the prediction and the contributions to its score
      */
     public Explanation explain(Article article, int paragraph) {
-        return predictions(article).explanation(article.paragraphs().get(paragraph));
+        return explanation(analyze(article), article.paragraphs().get(paragraph));
     }
 
     /**
@@ -266,36 +273,59 @@ public final class ParagraphClassifier {
      * @return one explanation per paragraph, in order
      */
     public List<Explanation> explain(Article article) {
+        SegmentTable table = analyze(article);
         return article.paragraphs().stream()
-                .map(predictions(article)::explanation)
+                .map(paragraph -> explanation(table, paragraph))
                 .toList();
     }
 
     /** {@return a new session, which classifies text on one thread without allocating} */
     public Session session() {
-        return new Session(model.pipeline()).with(settings);
+        return new Session(model, settings);
     }
 
     /** Describes why a paragraph is dropped. */
     String removalReason(Article article, Verdict verdict) {
-        return switch (verdict.basis()) {
-            case SUBJECT -> RemovalReasons.OFF_TOPIC;
-            case ERROR_PAGE -> "error or bot-check page";
-            default -> predictions(article).removalReason(verdict);
-        };
+        return RemovalReasons.of(verdict.basis()).orElseGet(() -> {
+            Segment segment = analyze(article).ofLine(verdict.paragraph().index());
+            return RemovalReasons.of(verdict, segment.prediction, model.policy().dropLabel());
+        });
     }
 
-    /** Returns the markup model's predictions if the article is the text of the configured page, or else the text model's. */
-    private Predictions predictions(Article article) {
-        TextPredictions text = new TextPredictions(model.pipeline(), sessions, settings, article);
-        if (markup.model == null || markup.page == null || !Objects.equals(markup.page.article(), article)) {
-            return text;
+    /** Analyzes an article by its markup if it is the text of the configured page, or else by its text. */
+    private SegmentTable analyze(Article article) {
+        if (markup.model == null
+                || markup.page == null
+                || !markup.page.article().equals(article)) {
+            return analyzers.get().analyze(article, settings);
         }
-        PagePredictions known = predictions;
-        if (known == null) {
-            known = new PagePredictions(text, markup.model.get(), markup.page, markup.bodyOnly);
-            predictions = known;
+        ScoredPage page = scoredPage;
+        if (page == null) {
+            BlockScores blocks = new BlockScores(markup.model.get().blocks(), markup.page.tree());
+            page = new ScoredPage(
+                    article, markup.page.metadata().language(), new MarkupScorer(blocks, markup.bodyOnly));
+            scoredPage = page;
         }
-        return known;
+        return analyzers.get().analyze(page, settings);
+    }
+
+    private ArticleTopic articleTopic(Article article) {
+        return analyzers.get().topic(analyze(article));
+    }
+
+    private static Explanation explanation(SegmentTable table, Paragraph paragraph) {
+        Segment segment = table.ofLine(paragraph.index());
+        return segment.prediction.explain(verdict(segment, paragraph));
+    }
+
+    private static Verdict verdict(Segment segment, Paragraph paragraph) {
+        Prediction prediction = segment.prediction;
+        return new Verdict(
+                paragraph,
+                prediction.labels().get(prediction.label()),
+                prediction.probabilities()[prediction.label()],
+                segment.decision,
+                new Probabilities(prediction.labels(), prediction.probabilities()),
+                segment.basis);
     }
 }

@@ -1,42 +1,26 @@
 package org.parasift.classify;
 
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.pipeline.CompiledModel;
+import org.parasift.classify.internal.pipeline.Generation;
+import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RecurringLines;
-import org.parasift.classify.internal.score.ScoredParagraph;
-import org.parasift.classify.internal.score.Scoring;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureFamily;
 
-/**
- * Holds the stages of a model, assembled once from its {@link Generation}: preprocessing, scoring, the topic filter,
- * rescoring and decision rules. {@code Session} runs them in this order. Immutable and thread-safe.
- */
+/** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
 final class Pipeline {
-    final Generation generation;
-    final Scoring scoring;
+    private final Generation generation;
+    private final CompiledModel compiled;
+    private final boolean usesSite;
 
-    /** Null unless the model is a news model. */
-    final @Nullable LanguageCheck language;
-
-    /** Null unless the model has a topic model. */
-    final @Nullable TopicFilter topic;
-
-    /** Null if text in other languages is kept. */
-    final @Nullable MarkupModel otherLanguages;
-
-    final DecisionPolicy policy;
-    private final Set<FixedRule> omitted;
-
-    /** Whether predictions depend on the article's site. */
-    final boolean usesSite;
-
-    final DecisionRule decision;
-
-    /** Assembles the stages, and throws {@link IllegalArgumentException} if the parts do not match. */
+    /** Compiles the parts, and throws {@link IllegalArgumentException} if they do not match. */
     Pipeline(ModelParts parts, ModelMetadata metadata) {
         int labels = metadata.calibration().labels();
         if (labels != 0 && labels != parts.labels().size()) {
@@ -46,45 +30,69 @@ final class Pipeline {
         if (parts.scorer() instanceof TreeScorer trees) {
             trees.requireColumns(extractor.columns());
         }
-        RecurringLines recurring = recurringLines(parts);
         generation = Generation.of(parts.link(), parts.scorer());
-        topic = parts.topic();
-        otherLanguages = parts.otherLanguages();
-        omitted = parts.omitted();
-        scoring = new Scoring(
+        Optional<RecurringLines> siteMemory = siteMemory(parts);
+        usesSite = siteMemory.isPresent();
+
+        boolean news = generation != Generation.GENERAL;
+        int outputs = parts.scorer().outputs();
+        boolean binary = outputs == 1 || parts.link() == Link.EITHER;
+        TextModel text = new TextModel(
                 extractor,
-                omitted.contains(FixedRule.RUN_SMOOTHING) && parts.scorer() instanceof TreeScorer trees
-                        ? new TreeScorer(trees.trees(), Optional.empty(), trees.second())
-                        : parts.scorer(),
-                generation.adjustments(recurring, parts.tuning()),
-                parts.scorer().outputs() + (topic != null && topic.enabled() ? 1 : 0),
-                parts.link(),
-                metadata.calibration(),
-                parts.labels());
-        language = generation == Generation.GENERAL
-                ? null
-                : new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon());
-        policy = metadata.policy();
-        usesSite = recurring != null;
-        decision = new DecisionRule(policy, generation.hasLayout() && !omitted.contains(FixedRule.SINGLE_LINE));
+                scorer(parts),
+                generation.adjustments(
+                        siteMemory, Optional.ofNullable(parts.tuning()).map(FineTuning::correction)),
+                news ? SegmentScorer.TOPIC : outputs,
+                new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
+        Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
+        compiled = new CompiledModel(
+                text,
+                news
+                        ? Optional.of(new LanguageCheck(
+                                extractor.tokenizer(), parts.knowledge().lexicon()))
+                        : Optional.empty(),
+                Optional.ofNullable(parts.otherLanguages()).map(MarkupModel::blocks),
+                topic.map(filter -> filter.model().classifier()),
+                topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
+                metadata.policy(),
+                parts.omitted());
     }
 
-    /** Creates the rescorers for one thread. */
-    Rescorer[] rescorers() {
-        return language == null
-                ? new Rescorer[0]
-                : generation.rescorers(scoring, language, omitted).toArray(Rescorer[]::new);
-    }
-
-    private static @Nullable RecurringLines recurringLines(ModelParts parts) {
+    private static Optional<RecurringLines> siteMemory(ModelParts parts) {
         boolean learned = parts.recipe().families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
-        return parts.link() == Link.EITHER && !learned
-                ? parts.knowledge().memory().map(RecurringLines::new).orElse(null)
-                : null;
+        if (parts.link() != Link.EITHER || learned) {
+            return Optional.empty();
+        }
+        return parts.knowledge().memory().map(RecurringLines::new);
+    }
+
+    private static Scorer scorer(ModelParts parts) {
+        if (parts.omitted().contains(FixedRule.RUN_SMOOTHING) && parts.scorer() instanceof TreeScorer trees) {
+            return new TreeScorer(trees.trees(), Optional.empty(), trees.second());
+        }
+        return parts.scorer();
+    }
+
+    /** Creates the passes and buffers for one thread. */
+    Analyzer analyzer() {
+        return new Analyzer(generation, compiled);
+    }
+
+    Generation generation() {
+        return generation;
+    }
+
+    FeatureExtractor extractor() {
+        return compiled.text().extractor();
+    }
+
+    /** Returns whether predictions depend on the article's site. */
+    boolean usesSite() {
+        return usesSite;
     }
 
     /** Returns whether the model drops off-topic articles. */
     boolean filtersTopic() {
-        return generation != Generation.GENERAL && scoring.outputs() > ScoredParagraph.TOPIC;
+        return compiled.filtersTopic();
     }
 }

@@ -128,6 +128,7 @@ public final class Trees {
 
     /** Returns whether another object is a view of the same ensemble, such as a second result of {@link Model#trees()}. */
     @Override
+    @SuppressWarnings("exports") // callers do not need the nullness annotation
     public boolean equals(@Nullable Object other) {
         return other instanceof Trees trees && ensemble.equals(trees.ensemble);
     }

@@ -5,17 +5,8 @@
  * {@link org.parasift.classify.Explanation} for each paragraph. It uses the built-in model, a {@code .psm} file or any
  * {@link org.parasift.classify.Model}. Use a {@link org.parasift.classify.Session} in loops that must not allocate.
  *
- * <p>Read the implementation in this order:
- *
- * <ol>
- *   <li>{@code Generation} lists the stages of each kind of model, and {@code Pipeline} holds them.
- *   <li>{@code Session} runs them for a text: {@code Layout}, {@code ParagraphPredictor} ({@code Scorer},
- *       {@code ScoreAdjustment}, {@code TopicFilter}, {@code Link}, {@code Calibration}), {@code Rescorer}, {@code DecisionRule}.
- *   <li>{@code PagePredictions} scores a web page by its markup and applies the same rules.
- *   <li>{@code LegacyStages} holds the stages that only older models use.
- *   <li>{@code ModelFile} and {@code ModelSections} read and write a {@code Model}, as specified in
- *       {@code docs/reference/model-format.md}.
- * </ol>
+ * <p>The implementation is in the {@code internal} packages, which may change in any release. To follow a prediction,
+ * start at {@code internal.pipeline.Passes}. To follow the reading and writing of a model, start at {@code ModelSections}.
  */
 @NullMarked
 package org.parasift.classify;

@@ -1,12 +1,13 @@
 package org.parasift.classify;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.segment.ArticleSettings;
+import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.text.Article;
@@ -108,19 +109,19 @@ class ParagraphClassifierTest {
             fewer.open(text);
             all.classify(0);
             fewer.classify(0);
-            assertThat(requireNonNull(fewer.scored()).scores[0]).isEqualTo(requireNonNull(all.scored()).scores[0]);
-            assertThat(requireNonNull(fewer.scored()).scores[1]).isEqualTo(requireNonNull(all.scored()).scores[1]);
-            assertThat(requireNonNull(fewer.scored()).scores).hasSize(2);
-            double greatest = Math.max(
-                    requireNonNull(all.scored()).scores[0],
-                    Math.max(requireNonNull(all.scored()).scores[1], requireNonNull(all.scored()).scores[2]));
-            assertThat(all.probability(1)).isEqualTo(Logistic.of(greatest));
-            assertThat(fewer.probability(1))
-                    .isEqualTo(Logistic.of(
-                            Math.max(requireNonNull(all.scored()).scores[0], requireNonNull(all.scored()).scores[1])));
-            bySubject |= greatest == requireNonNull(all.scored()).scores[2];
+            double[] scores = scores(model, text);
+            assertThat(scores(any, text)).containsExactly(scores[0], scores[1]);
+            double own = Math.max(scores[0], scores[1]);
+            assertThat(all.probability(1)).isEqualTo(Logistic.of(Math.max(own, scores[2])));
+            assertThat(fewer.probability(1)).isEqualTo(Logistic.of(own));
+            bySubject |= scores[2] >= own;
         }
         assertThat(bySubject).as("the third score decides somewhere").isTrue();
+    }
+
+    private static double[] scores(Model model, String text) {
+        SegmentTable table = model.pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
+        return table.get(0).scores.values();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.parasift.classify;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +9,12 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.pass.PredictionPass;
+import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.RunGains;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.segment.ArticleSettings;
+import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {
@@ -56,23 +60,17 @@ class RunSmoothingTest {
         Article article = Article.of("a", paragraphs);
         Model plain = Models.either();
         RunSmoothing smoothing = new RunSmoothing(1, 0.75);
-        Session session = ParagraphClassifier.of(plain).session();
-        session.open(article);
+        SegmentTable unsmoothed = plain.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         double[] scores = new double[2 * paragraphs.size()];
         for (int p = 0; p < paragraphs.size(); p++) {
-            session.classify(p);
-            scores[2 * p] = requireNonNull(session.scored()).scores[0];
-            scores[2 * p + 1] = requireNonNull(session.scored()).scores[1];
+            System.arraycopy(unsmoothed.get(p).scores.values(), 0, scores, 2 * p, 2);
         }
-        Session smoothed = ParagraphClassifier.of(plain.with(smoothing)).session();
-        smoothed.open(article);
+        SegmentTable smoothed = plain.with(smoothing).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         int raised = 0;
         for (int i = 0; i < 2 * paragraphs.size(); i++) {
             int p = i < paragraphs.size() ? i : random.nextInt(paragraphs.size());
             double gain = RunGains.gain(smoothing, scores, 2, p, paragraphs.size());
-            smoothed.classify(p);
-            assertThat(requireNonNull(smoothed.scored()).scores[0]).isEqualTo(scores[2 * p]);
-            assertThat(requireNonNull(smoothed.scored()).scores[1]).isEqualTo(scores[2 * p + 1] + gain);
+            assertThat(smoothed.get(p).scores.values()).containsExactly(scores[2 * p], scores[2 * p + 1] + gain);
             raised += gain > 0 ? 1 : 0;
         }
         assertThat(raised).isBetween(100, 2 * paragraphs.size() - 1);
@@ -85,12 +83,13 @@ class RunSmoothingTest {
         for (int i = 0; i < 200; i++) {
             paragraphs.add("Read more. ".repeat(1 + i % 9) + i);
         }
-        Session session = ParagraphClassifier.of(Models.smoothed()).session();
-        session.open(Article.of("a", paragraphs));
+        Analyzer analyzer = Models.smoothed().pipeline().analyzer();
+        SegmentTable table = analyzer.analyze(Article.of("a", paragraphs), ArticleSettings.DEFAULT);
+        SegmentScorer scorer = table.get(0).scores.scorer();
+        PredictionPass prediction = new PredictionPass();
         long bytes = Allocation.bytesPerRun(() -> {
-            for (int p = 0; p < paragraphs.size(); p++) {
-                session.classify(p);
-            }
+            table.score(scorer);
+            prediction.run(table);
         });
         assertThat(bytes).as("bytes for 200 paragraphs").isLessThan(16);
     }

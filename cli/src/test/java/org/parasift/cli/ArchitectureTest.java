@@ -3,6 +3,7 @@ package org.parasift.cli;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
@@ -32,6 +33,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.segment.Pass;
 import org.parasift.cli.command.Verbs;
 
 /** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
@@ -101,6 +103,14 @@ class ArchitectureTest {
             .beFreeOfCycles()
             .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
             .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
+
+    /** Only the package {@code pipeline} runs passes, so their order can be read in one place. */
+    @ArchTest
+    static final ArchRule noPassRunsAnother = noClasses()
+            .that()
+            .resideOutsideOfPackage("org.parasift.classify.internal.pipeline")
+            .should()
+            .callMethodWhere(target(owner(assignableTo(Pass.class))).and(target(nameMatching("run"))));
 
     @ArchTest
     static final ArchRule generalTrainingDoesNotDependOnTheBuiltInModelTrainers = noClasses()

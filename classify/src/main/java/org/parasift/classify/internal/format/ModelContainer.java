@@ -21,7 +21,7 @@ import org.parasift.classify.ModelFormatException;
 /** Reads and writes the header, tagged sections and checksum that text and markup models share. */
 public final class ModelContainer {
     /** The file signature. Its last four bytes detect text-mode conversion. */
-    public static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
+    private static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
     static final int VERSION = 4;

@@ -40,7 +40,7 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
 
     @Override
     public void explain(ScoredParagraph paragraph, int output, List<Reason> reasons) {
-        if (output >= ScoredParagraph.TOPIC) {
+        if (output >= SegmentScorer.TOPIC) {
             return;
         }
         FeatureVector features = paragraph.features;

@@ -1,8 +1,13 @@
 /**
- * Scores the paragraphs of a text. Internal: may change in any release.
+ * Scores the segments of an article. Internal: may change in any release.
  *
- * <p>A {@code Scorer} is a {@code LinearScorer} or a {@code TreeScorer}, whose two stages {@code ContextScorer} runs.
- * Each {@code ScoreAdjustment} then changes the scores.
+ * <p>Start with {@code SegmentScorer}. {@code TextModelScorer} implements it for text in the model's language,
+ * {@code LanguageNeutralScorer} and {@code UnknownLanguageScorer} for other languages, and {@code MarkupScorer} for web
+ * pages.
+ *
+ * <p>A {@code TextModel} gets its raw scores from a {@code LinearScorer} or a {@code TreeScorer}, whose two stages
+ * {@code ContextScorer} runs. Each {@code ScoreAdjustment} changes them, and the {@code OutputLayer} converts them to
+ * probabilities.
  */
 @NullMarked
 package org.parasift.classify.internal.score;

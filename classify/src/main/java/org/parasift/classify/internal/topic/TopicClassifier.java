@@ -44,6 +44,11 @@ public record TopicClassifier(
         return new TopicScorer(weights, idf, subwords);
     }
 
+    /** Returns whether the model has a multilingual part. */
+    public boolean isMultilingual() {
+        return subwords != null;
+    }
+
     /** Returns whether the model can check articles in a language. */
     public boolean supports(String language) {
         return subwords == null ? language.equals(LanguageIdentifier.ENGLISH) : subwords.supports(language);

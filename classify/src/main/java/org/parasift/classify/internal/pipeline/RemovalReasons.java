@@ -1,19 +1,45 @@
-package org.parasift.classify;
+package org.parasift.classify.internal.pipeline;
 
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.segment.Prediction;
 
 /** Describes why a paragraph was removed, as a short phrase without numbers so that reports can group by it. */
-final class RemovalReasons {
-    static final String OFF_TOPIC = "article is off-topic";
+public final class RemovalReasons {
+    private static final String OFF_TOPIC = "article is off-topic";
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
 
     private RemovalReasons() {}
 
-    static String of(Explanation explanation, String dropLabel) {
+    /** Returns the reason if the basis of a prediction is enough to tell it. */
+    public static Optional<String> of(Basis basis) {
+        return switch (basis) {
+            case SUBJECT -> Optional.of(OFF_TOPIC);
+            case ERROR_PAGE -> Optional.of("error or bot-check page");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the reason that the scores of a dropped segment give. */
+    public static String of(Verdict verdict, Prediction prediction, String dropLabel) {
+        if (prediction.scores().scorer().readsMarkup()) {
+            return ofBlock(prediction.explainOwnScore(verdict).reasons());
+        }
+        if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
+            return ofBlock(prediction.explain(verdict).reasons());
+        }
+        return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
+    }
+
+    private static String ofParagraph(Explanation explanation, String dropLabel) {
         double sign = explanation.label().equals(dropLabel) ? 1 : -1;
         String general = "no evidence that it belongs to the story";
         String specific = "";
@@ -36,7 +62,7 @@ final class RemovalReasons {
     }
 
     /** Describes why the markup model dropped a block, by the group of features that contributes most. */
-    static String ofBlock(List<Reason> reasons) {
+    private static String ofBlock(List<Reason> reasons) {
         Map<String, Double> support = new LinkedHashMap<>();
         for (Reason reason : reasons) {
             if (reason.feature().equals("part:body-only")) {

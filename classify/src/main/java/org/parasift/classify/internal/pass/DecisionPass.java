@@ -1,0 +1,76 @@
+package org.parasift.classify.internal.pass;
+
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.Topic;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.Prediction;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentTable;
+
+/**
+ * Decides each segment of a text or web page: by the model's thresholds, then by safeguards against weak evidence.
+ *
+ * @param policy the thresholds
+ * @param guardsSingleLine whether {@link FixedRule#SINGLE_LINE} applies
+ */
+public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) implements Pass {
+    /** The probability from which a model counts as certain. */
+    private static final double CERTAIN = 0.9;
+
+    /** The index of the spam label in a news or markup model. */
+    private static final int SPAM = 1;
+
+    @Override
+    public void run(SegmentTable table) {
+        boolean singleLine = guardsSingleLine && table.lines() == 1;
+        boolean uncertainTopic = table.filteredTopic().status() == Topic.Status.REVIEW;
+        for (int i = 0; i < table.size(); i++) {
+            decide(table.get(i), singleLine, uncertainTopic);
+        }
+    }
+
+    private void decide(Segment segment, boolean singleLine, boolean uncertainTopic) {
+        Prediction prediction = segment.prediction;
+        boolean byMarkup = prediction.scores().scorer().readsMarkup();
+        int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
+        segment.decision =
+                dropLabel < 0 ? Decision.KEEP : policy.decide(prediction.probabilities()[dropLabel]);
+        if (segment.basis == Basis.UNKNOWN_LANGUAGE) {
+            segment.decision = Decision.REVIEW;
+        }
+        // Only a linear model's bias would drop the segment.
+        if (segment.decision == Decision.DROP && !prediction.scores().knowsFeatures()) {
+            segment.decision = Decision.REVIEW;
+            segment.basis = Basis.UNKNOWN_WORDS;
+        }
+        if (dropLabel == SPAM && (segment.decision == Decision.DROP || byMarkup) && topicChangesDecision(segment)) {
+            segment.basis = Basis.SUBJECT;
+        }
+        // A headline without its article looks like a teaser.
+        if (singleLine && !byMarkup && isDoubtfulDrop(segment, dropLabel)) {
+            segment.decision = Decision.REVIEW;
+        }
+        if (segment.decision == Decision.KEEP && uncertainTopic) {
+            segment.decision = Decision.REVIEW;
+            segment.basis = Basis.SUBJECT;
+        }
+        // The markup model is certain that a block is story text, and the text model is not certain that it is spam.
+        if (segment.markupStoryProbability >= CERTAIN && isDoubtfulDrop(segment, prediction.label())) {
+            segment.decision = Decision.REVIEW;
+        }
+    }
+
+    private boolean topicChangesDecision(Segment segment) {
+        return segment.prediction.isDecidedByTopic()
+                && policy.decide(segment.prediction.ownSpamProbability()) != segment.decision;
+    }
+
+    private static boolean isDoubtfulDrop(Segment segment, int label) {
+        return segment.decision == Decision.DROP
+                && segment.basis == Basis.PARAGRAPH
+                && segment.prediction.probabilities()[label] < CERTAIN;
+    }
+}

@@ -1,0 +1,38 @@
+package org.parasift.classify.internal.pass;
+
+import java.util.function.Function;
+import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/** Replaces an article with its {@link Layout}, which removes Markdown syntax and joins broken lines into segments. */
+public final class LayoutSegmentation implements Pass {
+    private final PreparedText text;
+    private final Function<Article, Layout> rules;
+
+    /** Creates the pass for the layout rules that a model was trained with. */
+    public LayoutSegmentation(PreparedText text, Function<Article, Layout> rules) {
+        this.text = text;
+        this.rules = rules;
+    }
+
+    @Override
+    public void run(SegmentTable table) {
+        Article article = text.source();
+        if (article == null) {
+            table.addSingleText(text.length());
+            return;
+        }
+        Layout layout = rules.apply(article);
+        text.open(article, layout);
+        for (Paragraph paragraph : layout.article().paragraphs()) {
+            table.addSegment(paragraph.start(), paragraph.end());
+        }
+        for (int line = 0; line < layout.lines(); line++) {
+            table.addLine(layout.paragraphOf(line));
+        }
+    }
+}

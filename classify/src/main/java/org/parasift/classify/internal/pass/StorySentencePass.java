@@ -1,0 +1,79 @@
+package org.parasift.classify.internal.pass;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.classify.Basis;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.Prediction;
+import org.parasift.classify.internal.segment.Scores;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.text.Layout;
+
+/**
+ * Rescues story sentences that have boilerplate attached. Each such segment is reduced to its most story-like sentence,
+ * the article is scored once more, and the segment gets the lower of its two spam probabilities.
+ */
+public final class StorySentencePass implements Pass {
+    private final TextModelScorer original;
+    private final TextModelScorer reduced;
+    private final Prediction candidate;
+
+    public StorySentencePass(TextModelScorer textScorer) {
+        this.original = textScorer;
+        this.reduced = new TextModelScorer(textScorer.model());
+        this.candidate = new Prediction(new Scores(reduced));
+    }
+
+    @Override
+    public void run(SegmentTable table) {
+        Layout layout = original.text().layout();
+        if (layout == null) {
+            return;
+        }
+        List<Segment> mixed = new ArrayList<>();
+        for (int i = 0; i < table.size(); i++) {
+            Segment segment = table.get(i);
+            if (segment.canBeRescored() && !storySentence(segment).isEmpty()) {
+                mixed.add(segment);
+            }
+        }
+        if (mixed.isEmpty()) {
+            return;
+        }
+        openReducedArticle(table, layout);
+        for (Segment segment : mixed) {
+            rescore(segment, table.filteredTopic());
+        }
+    }
+
+    /** Returns the story sentence of a segment that scored as boilerplate, or else an empty string. */
+    private String storySentence(Segment segment) {
+        return segment.scores.values()[SegmentScorer.BOILERPLATE] > 0 ? original.storySentence(segment.index) : "";
+    }
+
+    private void openReducedArticle(SegmentTable table, Layout layout) {
+        List<String> texts = new ArrayList<>();
+        for (int i = 0; i < table.size(); i++) {
+            String sentence = storySentence(table.get(i));
+            texts.add(sentence.isEmpty() ? layout.article().text(i) : sentence);
+        }
+        reduced.text().open(layout.article(), layout.with(texts));
+        reduced.start(table.settings().site());
+    }
+
+    private void rescore(Segment segment, ArticleTopic topic) {
+        Scores scores = new Scores(reduced);
+        scores.compute(reduced, segment.index);
+        candidate.set(scores, topic);
+        if (candidate.spamProbability() < segment.prediction.spamProbability()) {
+            segment.prediction.set(scores, topic);
+            if (!candidate.isSpam()) {
+                segment.basis = Basis.SENTENCES;
+            }
+        }
+    }
+}

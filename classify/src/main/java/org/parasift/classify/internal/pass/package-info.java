@@ -1,0 +1,20 @@
+/**
+ * Contains the passes of a prediction, one per class. Internal: may change in any release.
+ *
+ * <p>They run in this order:
+ *
+ * <ol>
+ *   <li>{@code LayoutSegmentation} or {@code LineSegmentation}
+ *   <li>{@code LanguagePass}
+ *   <li>{@code ScoringPass}
+ *   <li>{@code TopicPass}
+ *   <li>{@code PredictionPass}
+ *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass} and
+ *       {@code LongParagraphPass}
+ *   <li>{@code DecisionPass}
+ * </ol>
+ */
+@NullMarked
+package org.parasift.classify.internal.pass;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,141 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.MarkupScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segment.ArticleSettings;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.text.Article;
+
+/**
+ * Runs the {@link Passes} of a model on one input at a time. A returned table is valid until the next input is analyzed.
+ * The last article or page is cached, so that explanations and the topic do not analyze it again. Owned by one thread.
+ */
+public final class Analyzer {
+    private final CompiledModel model;
+    private final TextModelScorer scorer;
+    private final Passes passes;
+    private final SegmentTable textTable;
+    private final SegmentTable pageTable;
+
+    /** The article in {@link #textTable} or the page in {@link #pageTable}, or null if nothing is cached. */
+    private @Nullable Object cached;
+
+    public Analyzer(Generation generation, CompiledModel model) {
+        this.model = model;
+        this.scorer = new TextModelScorer(model.text());
+        this.passes = generation.passes(model, scorer);
+        this.textTable =
+                new SegmentTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
+        this.pageTable = new SegmentTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
+    }
+
+    /** Classifies the paragraphs of an article. */
+    public SegmentTable analyze(Article article, ArticleSettings settings) {
+        boolean scored = isCached(article) && textTable.settings().givesSameScores(settings);
+        if (scored && textTable.settings().anyTopic() == settings.anyTopic()) {
+            return textTable;
+        }
+        discard();
+        if (scored) {
+            textTable.setAnyTopic(settings.anyTopic());
+        } else {
+            textTable.reset(settings);
+            scorer.text().open(article);
+        }
+        passes.run(textTable);
+        cached = article;
+        return textTable;
+    }
+
+    /** Classifies the blocks of a web page. The table has the topic even if the filter is off. */
+    public SegmentTable analyze(ScoredPage page, ArticleSettings settings) {
+        if (isCached(page) && pageTable.settings().equals(settings)) {
+            return pageTable;
+        }
+        discard();
+        PageStory story = PageStory.of(page, model);
+        analyzeStory(story, settings);
+        Passes pagePasses = new PagePasses(page, story, textTable).with(passes.decision());
+        pageTable.reset(settings);
+        pagePasses.run(pageTable);
+        pagePasses.findTopic(pageTable);
+        cached = page;
+        return pageTable;
+    }
+
+    /** Most stories are read only for their topic, which saves running the text model. */
+    private void analyzeStory(PageStory story, ArticleSettings settings) {
+        textTable.reset(settings);
+        scorer.text().open(story.article());
+        if (!story.isWholePage()) {
+            textTable.markAllStory();
+        }
+        if (story.isWholePage() || story.mayBeErrorPage() || model.hasTreeTopic()) {
+            passes.run(textTable);
+            passes.findTopic(textTable);
+        } else {
+            passes.runForTopicOnly(textTable);
+        }
+    }
+
+    /** Classifies a text as one paragraph. */
+    public SegmentTable analyze(String text, ArticleSettings settings) {
+        discard();
+        scorer.text().open(text);
+        return analyzeOpenText(passes, settings);
+    }
+
+    /** Classifies a range of characters as one paragraph. */
+    public SegmentTable analyze(char[] text, int from, int to, ArticleSettings settings) {
+        discard();
+        scorer.text().open(text, from, to);
+        return analyzeOpenText(passes, settings);
+    }
+
+    /** Returns the probabilities that a self-check stores: the text model's, in any language and without rescoring. */
+    public double[] selfCheck(String text) {
+        discard();
+        scorer.text().open(text);
+        Pass scoring = table -> {
+            scorer.start(table.settings().site());
+            table.score(scorer);
+        };
+        Passes unrescored =
+                new Passes(passes.segmentation(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP);
+        return analyzeOpenText(unrescored, ArticleSettings.DEFAULT)
+                .get(0)
+                .prediction
+                .probabilities();
+    }
+
+    private SegmentTable analyzeOpenText(Passes selected, ArticleSettings settings) {
+        textTable.reset(settings);
+        selected.run(textTable);
+        return textTable;
+    }
+
+    /** Returns the table that every article and single text is analyzed in. */
+    public SegmentTable textTable() {
+        return textTable;
+    }
+
+    /** Returns the topic of the table that was returned last, computing it if the filter is off. */
+    public ArticleTopic topic(SegmentTable table) {
+        passes.findTopic(table);
+        return table.topic();
+    }
+
+    /** Discards the cached result, so that the next call analyzes its input even if it is the same. */
+    public void discard() {
+        cached = null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // comparing the texts would cost more
+    private boolean isCached(Object input) {
+        return cached == input;
+    }
+}

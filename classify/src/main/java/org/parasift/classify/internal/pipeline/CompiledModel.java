@@ -1,0 +1,40 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.internal.markup.BlockModel;
+import org.parasift.classify.internal.score.TextModel;
+import org.parasift.classify.internal.text.LanguageCheck;
+import org.parasift.classify.internal.topic.TopicClassifier;
+
+/**
+ * The parts of a model in the form that the passes use. Immutable and thread-safe.
+ *
+ * @param text scores paragraphs in the model's own language
+ * @param language detects other languages; empty unless the model is a news model
+ * @param languageNeutral scores text in other languages; if empty, such text is kept
+ * @param topic the article-level topic model
+ * @param filtersTopic whether the topic changes predictions, rather than only being reported
+ * @param policy the thresholds
+ * @param omittedRules the hand-set rules that are switched off
+ */
+public record CompiledModel(
+        TextModel text,
+        Optional<LanguageCheck> language,
+        Optional<BlockModel> languageNeutral,
+        Optional<TopicClassifier> topic,
+        boolean filtersTopic,
+        DecisionPolicy policy,
+        Set<FixedRule> omittedRules) {
+    /** Returns whether a hand-set rule applies. */
+    boolean uses(FixedRule rule) {
+        return !omittedRules.contains(rule);
+    }
+
+    /** Returns whether the paragraph trees score the topic, as in format versions 1 and 2. */
+    boolean hasTreeTopic() {
+        return filtersTopic && topic.isEmpty();
+    }
+}

@@ -1,0 +1,133 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.Link;
+import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.legacy.LegacyLayout;
+import org.parasift.classify.internal.legacy.LineFormWeights;
+import org.parasift.classify.internal.legacy.TreeTopicPass;
+import org.parasift.classify.internal.pass.DecisionPass;
+import org.parasift.classify.internal.pass.ErrorPagePass;
+import org.parasift.classify.internal.pass.ForeignParagraphPass;
+import org.parasift.classify.internal.pass.LanguagePass;
+import org.parasift.classify.internal.pass.LayoutSegmentation;
+import org.parasift.classify.internal.pass.LineSegmentation;
+import org.parasift.classify.internal.pass.LongParagraphPass;
+import org.parasift.classify.internal.pass.ScoringPass;
+import org.parasift.classify.internal.pass.StorySentencePass;
+import org.parasift.classify.internal.pass.TopicPass;
+import org.parasift.classify.internal.score.ContextScorer;
+import org.parasift.classify.internal.score.Correction;
+import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.score.RecurringLines;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.Scorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.PlaceColumns;
+
+/**
+ * Selects the passes and score adjustments for each kind of model. A stored model must keep its predictions, so add a
+ * generation to change a pass.
+ */
+public enum Generation {
+    /** Any model other than a news model: linear models, and trees that score labels directly. */
+    GENERAL,
+
+    /** News models of format version 1, which have one stage of trees. */
+    NEWS_1,
+
+    /** News models of format version 2, which add a second stage and read Markdown. */
+    NEWS_2,
+
+    /** News models of format version 3, which add layout features. */
+    NEWS_3,
+
+    /** News models of format version 4, whose second stage has {@link PlaceColumns} and also scores articles of one line. */
+    NEWS_4;
+
+    /** Infers the generation from the structure of a model. */
+    public static Generation of(Link link, Scorer scorer) {
+        if (link != Link.EITHER || !(scorer instanceof TreeScorer trees)) {
+            return GENERAL;
+        }
+        if (LayoutColumns.applyTo(trees.trees().columns())) {
+            return trees.second().filter(ContextScorer::readsPlaces).isPresent() ? NEWS_4 : NEWS_3;
+        }
+        return trees.second().isPresent() ? NEWS_2 : NEWS_1;
+    }
+
+    /** Returns whether the model has {@link LayoutColumns}. */
+    public boolean hasLayout() {
+        return this == NEWS_3 || this == NEWS_4;
+    }
+
+    /** Returns the adjustments in order; a model may have site memory and fine-tuning in any generation. */
+    public List<ScoreAdjustment> adjustments(Optional<RecurringLines> siteMemory, Optional<Correction> fineTuning) {
+        List<ScoreAdjustment> adjustments = new ArrayList<>();
+        siteMemory.ifPresent(adjustments::add);
+        if (this == NEWS_2) {
+            adjustments.add(new LineFormWeights());
+        }
+        fineTuning.ifPresent(adjustments::add);
+        return adjustments;
+    }
+
+    /** Creates the passes that classify the text of a scorer. */
+    Passes passes(CompiledModel model, TextModelScorer scorer) {
+        return new Passes(
+                segmentation(scorer.text()),
+                language(model, scorer.text()),
+                new ScoringPass(scorer, model.languageNeutral()),
+                topic(model, scorer),
+                rescoring(model, scorer),
+                new DecisionPass(model.policy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE)));
+    }
+
+    private Pass segmentation(PreparedText text) {
+        return switch (this) {
+            case GENERAL -> new LineSegmentation(text);
+            case NEWS_1 -> new LayoutSegmentation(text, LegacyLayout::ofPlainText);
+            case NEWS_2 -> new LayoutSegmentation(text, LegacyLayout::ofMarkdown);
+            case NEWS_3, NEWS_4 -> new LayoutSegmentation(text, Layout::new);
+        };
+    }
+
+    private static Pass language(CompiledModel model, PreparedText text) {
+        return model.language().isPresent()
+                ? new LanguagePass(text, model.language().get())
+                : Pass.SKIP;
+    }
+
+    private static Pass topic(CompiledModel model, TextModelScorer scorer) {
+        if (model.topic().isPresent()) {
+            return new TopicPass(scorer, model.topic().get(), model.policy());
+        }
+        return model.hasTreeTopic() ? new TreeTopicPass(scorer) : Pass.SKIP;
+    }
+
+    private List<Pass> rescoring(CompiledModel model, TextModelScorer scorer) {
+        if (this == GENERAL) {
+            return List.of();
+        }
+        List<Pass> passes = new ArrayList<>();
+        if (model.uses(FixedRule.FOREIGN_PARAGRAPH)) {
+            passes.add(new ForeignParagraphPass(scorer, model.language().orElseThrow(), this != NEWS_4));
+        }
+        if (hasLayout()) {
+            passes.add(new ErrorPagePass(scorer));
+        }
+        if (hasLayout() && model.uses(FixedRule.STORY_SENTENCE)) {
+            passes.add(new StorySentencePass(scorer));
+        }
+        if (model.uses(FixedRule.LONG_PARAGRAPH)) {
+            passes.add(new LongParagraphPass(scorer, hasLayout()));
+        }
+        return List.copyOf(passes);
+    }
+}

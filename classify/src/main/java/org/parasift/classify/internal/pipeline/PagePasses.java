@@ -1,0 +1,72 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.List;
+import java.util.stream.IntStream;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.internal.markup.BlockScores;
+import org.parasift.classify.internal.score.MarkupScorer;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.weights.Logistic;
+
+/**
+ * The passes for one web page, whose segments are its blocks. The markup model scores them. The topic, error pages and
+ * blocks without informative markup come from the finished table of the page's {@link PageStory}.
+ *
+ * @param storyTable the analysis of the story as plain text
+ */
+record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
+    /** Returns the passes, given the decision pass of the text model. */
+    Passes with(Pass decision) {
+        return new Passes(
+                table -> table.addParagraphs(page.article()),
+                table -> table.setOtherLanguage(!story.isEnglish()),
+                table -> table.score(page.scorer()),
+                this::copyTopic,
+                List.of(this::rescoreUnmarkedBlocks, this::rescoreErrorPage),
+                decision);
+    }
+
+    /** A short story in another language can pass for English in its own table, which lacks the declared language. */
+    private void copyTopic(SegmentTable table) {
+        boolean mistakenForEnglish = table.isOtherLanguage() && !storyTable.isOtherLanguage();
+        table.setTopic(mistakenForEnglish ? ArticleTopic.NONE : storyTable.topic());
+    }
+
+    /** Lets the text model decide the English blocks about which the markup says nothing. */
+    private void rescoreUnmarkedBlocks(SegmentTable table) {
+        if (!story.isWholePage() || table.isOtherLanguage()) {
+            return;
+        }
+        BlockScores blocks = page.scorer().blocks();
+        for (int block = 0; block < table.size(); block++) {
+            Segment asText = storyTable.ofLine(block);
+            if (blocks.isUnmarked(block) && asText.prediction.labels().equals(MarkupScorer.LABELS)) {
+                Segment segment = table.get(block);
+                segment.adopt(asText);
+                segment.markupStoryProbability = Logistic.of(-blocks.score(block, false));
+            }
+        }
+    }
+
+    /** Drops every block if the story is an error message or a bot check. */
+    private void rescoreErrorPage(SegmentTable table) {
+        if (!story.mayBeErrorPage()) {
+            return;
+        }
+        IntStream.range(0, storyTable.size())
+                .mapToObj(storyTable::get)
+                .filter(segment -> segment.basis == Basis.ERROR_PAGE && segment.decision == Decision.DROP)
+                .findFirst()
+                .ifPresent(message -> adoptEverywhere(message, table));
+    }
+
+    private static void adoptEverywhere(Segment source, SegmentTable table) {
+        for (int block = 0; block < table.size(); block++) {
+            table.get(block).adopt(source);
+        }
+    }
+}

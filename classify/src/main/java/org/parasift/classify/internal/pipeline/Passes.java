@@ -1,0 +1,52 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.List;
+import org.parasift.classify.internal.pass.PredictionPass;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.SegmentTable;
+
+/**
+ * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other
+ * languages and web pages. {@link Generation} supplies the passes for text, and {@link PagePasses} those for pages.
+ *
+ * @param segmentation adds the rows
+ * @param language records the article's language
+ * @param scoring gives each segment its own scores
+ * @param topic records the article's topic
+ * @param rescoring revises predictions, in order
+ * @param decision keeps, drops or marks each segment for review
+ */
+record Passes(Pass segmentation, Pass language, Pass scoring, Pass topic, List<Pass> rescoring, Pass decision) {
+    private static final Pass PREDICTION = new PredictionPass();
+
+    /** Fills a table. If only its topic filter has been switched since the last run, the scores and topic are reused. */
+    void run(SegmentTable table) {
+        if (!table.isScored()) {
+            segmentation.run(table);
+            language.run(table);
+            scoring.run(table);
+        }
+        if (table.filtersTopic()) {
+            findTopic(table);
+        }
+        PREDICTION.run(table);
+        for (int i = 0; i < rescoring.size(); i++) {
+            rescoring.get(i).run(table);
+        }
+        decision.run(table);
+    }
+
+    /** Records the topic of an article without boilerplate, which needs no scores. */
+    void runForTopicOnly(SegmentTable table) {
+        segmentation.run(table);
+        language.run(table);
+        findTopic(table);
+    }
+
+    /** Records the topic unless the table already has it. */
+    void findTopic(SegmentTable table) {
+        if (!table.hasTopic()) {
+            topic.run(table);
+        }
+    }
+}

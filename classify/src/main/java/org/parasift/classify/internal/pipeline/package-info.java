@@ -1,0 +1,11 @@
+/**
+ * Assembles and runs the passes of a prediction. Internal: may change in any release.
+ *
+ * <p>Read {@code Passes} first: it has their order. {@code Generation} selects the passes for text from a
+ * {@code CompiledModel}, and {@code PagePasses} those for a web page. {@code Analyzer} opens an input, runs them and
+ * caches the resulting table. {@code RemovalReasons} describes a dropped segment in words.
+ */
+@NullMarked
+package org.parasift.classify.internal.pipeline;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,47 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.markup.BlockScores;
+
+/**
+ * Scores the blocks of a web page by their markup.
+ *
+ * @param blocks the results of the markup model
+ * @param bodyOnly whether the headline, standfirst and captions count as spam
+ */
+public record MarkupScorer(BlockScores blocks, boolean bodyOnly) implements SegmentScorer {
+    /** The labels of every markup model. */
+    public static final List<String> LABELS = List.of("on-topic", "spam");
+
+    private static final OutputLayer OUTPUT_LAYER = OutputLayer.logistic(LABELS);
+
+    @Override
+    public boolean score(int segment, double[] into) {
+        into[0] = blocks.score(segment, bodyOnly);
+        return true;
+    }
+
+    @Override
+    public OutputLayer outputLayer() {
+        return OUTPUT_LAYER;
+    }
+
+    @Override
+    public Basis basis(int segment) {
+        return Basis.PARAGRAPH;
+    }
+
+    @Override
+    public Explanation explain(Verdict verdict, int segment, int output) {
+        return new Explanation(
+                verdict, LABELS.get(1), output, blocks.score(segment, bodyOnly), blocks.reasons(segment, bodyOnly));
+    }
+
+    @Override
+    public boolean readsMarkup() {
+        return true;
+    }
+}

@@ -1,0 +1,35 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.parasift.classify.Calibration;
+import org.parasift.classify.Link;
+import org.parasift.classify.internal.weights.Logistic;
+
+/**
+ * Converts scores to calibrated probabilities.
+ *
+ * @param labels the labels, sorted
+ * @param isBinary whether one score, the log-odds of the second label, determines the probabilities
+ * @param link converts one score per label if the layer is not binary
+ * @param calibration applies after the link function
+ */
+public record OutputLayer(List<String> labels, boolean isBinary, Link link, Calibration calibration) {
+    /** Creates a layer for uncalibrated log-odds of the second label. */
+    public static OutputLayer logistic(List<String> labels) {
+        return new OutputLayer(labels, true, Link.EITHER, Calibration.NONE);
+    }
+
+    /** Writes the probabilities for the log-odds of the second label. */
+    public void apply(double logOdds, double[] probabilities) {
+        probabilities[1] = Logistic.of(logOdds);
+        probabilities[0] = 1 - probabilities[1];
+        calibration.apply(probabilities);
+    }
+
+    /** Writes the probabilities for one score per label. */
+    public void apply(double[] scores, double[] probabilities) {
+        System.arraycopy(scores, 0, probabilities, 0, probabilities.length);
+        link.apply(probabilities);
+        calibration.apply(probabilities);
+    }
+}

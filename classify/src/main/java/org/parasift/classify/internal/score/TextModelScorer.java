@@ -1,0 +1,111 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.text.Layout;
+
+/** Scores the paragraphs of a {@link PreparedText} with a text model. Scoring allocates nothing. Owned by one thread. */
+public final class TextModelScorer implements SegmentScorer {
+    private final TextModel model;
+    private final PreparedText text;
+    private final Scorer.Worker worker;
+    private final ScoreAdjustment[] adjustments;
+    private final ScoredParagraph paragraph;
+
+    /** Creates a scorer with its own text, which the caller opens. */
+    public TextModelScorer(TextModel model) {
+        this.model = model;
+        this.text = new PreparedText(model.extractor().tokenizer());
+        this.worker = model.scorer().worker(model.extractor(), text.page());
+        this.adjustments = model.adjustments().toArray(ScoreAdjustment[]::new);
+        this.paragraph =
+                new ScoredParagraph(text, model.extractor(), model.scorer().outputs());
+    }
+
+    /** Returns the model. */
+    public TextModel model() {
+        return model;
+    }
+
+    /** Returns the text to score. Call {@link #start} after opening it. */
+    public PreparedText text() {
+        return text;
+    }
+
+    /** Starts scoring the text that is now open, as an article of the site with this key. */
+    public void start(long site) {
+        paragraph.site = site;
+        worker.reset(text.layout());
+    }
+
+    @Override
+    public boolean score(int segment, double[] into) {
+        compute(segment);
+        System.arraycopy(paragraph.scores, 0, into, 0, paragraph.scores.length);
+        return worker.knowsFeatures();
+    }
+
+    private void compute(int segment) {
+        paragraph.index = segment;
+        worker.score(segment, paragraph.scores);
+        for (ScoreAdjustment adjustment : adjustments) {
+            adjustment.adjust(paragraph);
+        }
+    }
+
+    @Override
+    public int ownOutputs() {
+        return model.ownOutputs();
+    }
+
+    @Override
+    public OutputLayer outputLayer() {
+        return model.outputLayer();
+    }
+
+    @Override
+    public Basis basis(int segment) {
+        Layout layout = text.layout();
+        return layout != null && layout.linesIn(segment) > 1 ? Basis.JOINED_LINES : Basis.PARAGRAPH;
+    }
+
+    @Override
+    public Explanation explain(Verdict verdict, int segment, int output) {
+        compute(segment);
+        List<Reason> reasons = worker.reasons(segment, output);
+        for (ScoreAdjustment adjustment : adjustments) {
+            adjustment.explain(paragraph, output, reasons);
+        }
+        double score = paragraph.scores[output];
+        addRunGain(score, reasons);
+        int label = outputLayer().isBinary() ? 1 : output;
+        return new Explanation(verdict, outputLayer().labels().get(label), output, score, reasons);
+    }
+
+    /** Attributes the part of a score that the features do not explain to the neighbouring paragraphs. */
+    private void addRunGain(double score, List<Reason> reasons) {
+        if (!(model.scorer() instanceof TreeScorer trees) || trees.smoothing().isEmpty()) {
+            return;
+        }
+        double gain = score;
+        for (Reason reason : reasons) {
+            gain -= reason.contribution();
+        }
+        if (gain > 0) {
+            reasons.add(new Reason("run", 1, gain));
+        }
+    }
+
+    /** Returns whether the scored text is an error, bot-check or region-block page. */
+    public boolean isErrorPage() {
+        return worker.isErrorPage();
+    }
+
+    /** Returns the story sentence of a scored paragraph that also has boilerplate wording, or an empty string. */
+    public String storySentence(int segment) {
+        return worker.storySentence(segment);
+    }
+}

@@ -1,0 +1,36 @@
+package org.parasift.classify.internal.score;
+
+import java.util.List;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
+
+/**
+ * Gives even odds to text in a language that the model cannot classify.
+ *
+ * @param outputLayer an uncalibrated layer with the labels of the text model
+ */
+public record UnknownLanguageScorer(OutputLayer outputLayer) implements SegmentScorer {
+    /** Creates a scorer with the labels of a text model. */
+    public static UnknownLanguageScorer of(TextModel model) {
+        return new UnknownLanguageScorer(
+                OutputLayer.logistic(model.outputLayer().labels()));
+    }
+
+    @Override
+    public boolean score(int segment, double[] into) {
+        into[0] = 0;
+        return true;
+    }
+
+    @Override
+    public Basis basis(int segment) {
+        return Basis.UNKNOWN_LANGUAGE;
+    }
+
+    @Override
+    public Explanation explain(Verdict verdict, int segment, int output) {
+        return new Explanation(verdict, verdict.label(), output, 0, List.of(new Reason("unknown language", 1, 0)));
+    }
+}

@@ -1,0 +1,119 @@
+package org.parasift.classify.internal.segment;
+
+import java.util.List;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.score.OutputLayer;
+
+/**
+ * The probabilities of a segment. {@link #set} is the only place that combines a segment's own scores with the topic of
+ * its article. Reusable.
+ *
+ * <p>The greater of the two scores counts. An off-topic article therefore raises the spam probability of its segments,
+ * and one threshold serves for both reasons to drop a segment.
+ */
+public final class Prediction {
+    private final double[] probabilities;
+    private Scores scores;
+    private ArticleTopic topic = ArticleTopic.NONE;
+    private int label;
+    private boolean decidedByTopic;
+    private double ownSpamProbability;
+
+    /** Creates a prediction for the labels of some scores. It is empty until {@link #set} is called. */
+    public Prediction(Scores scores) {
+        this(scores, scores.scorer().outputLayer().labels().size());
+    }
+
+    Prediction(Scores scores, int labels) {
+        this.scores = scores;
+        this.probabilities = new double[labels];
+    }
+
+    /** Computes the probabilities. The scores must not change while the prediction is in use. */
+    public void set(Scores newScores, ArticleTopic newTopic) {
+        scores = newScores;
+        topic = newTopic;
+        decidedByTopic = false;
+        OutputLayer outputLayer = scores.scorer().outputLayer();
+        if (outputLayer.isBinary()) {
+            double own = scores.logOdds();
+            outputLayer.apply(own, probabilities);
+            ownSpamProbability = probabilities[1];
+            double minimum = topic.minimumScore(scores);
+            if (minimum >= own) {
+                decidedByTopic = true;
+                outputLayer.apply(minimum, probabilities);
+            }
+        } else {
+            outputLayer.apply(scores.values(), probabilities);
+        }
+        label = mostProbableLabel();
+    }
+
+    private int mostProbableLabel() {
+        int best = 0;
+        for (int i = 1; i < probabilities.length; i++) {
+            if (probabilities[i] > probabilities[best]) {
+                best = i;
+            }
+        }
+        return best;
+    }
+
+    /** Returns the scores behind the prediction. */
+    public Scores scores() {
+        return scores;
+    }
+
+    /** Returns the topic that was combined with the scores. */
+    ArticleTopic topic() {
+        return topic;
+    }
+
+    /** Returns the labels, sorted. */
+    public List<String> labels() {
+        return scores.scorer().outputLayer().labels();
+    }
+
+    /** Returns the index of the most probable label; the first one in a tie. */
+    public int label() {
+        return label;
+    }
+
+    /** Returns the probabilities by label, which must not be modified. */
+    public double[] probabilities() {
+        return probabilities;
+    }
+
+    /** Returns whether a news or markup model considers the segment more likely spam than not. */
+    public boolean isSpam() {
+        return label == 1;
+    }
+
+    /** Returns the spam probability that a news or markup model gives the segment. */
+    public double spamProbability() {
+        return probabilities[1];
+    }
+
+    /** Returns whether the topic, rather than the segment's own scores, determines the probabilities. */
+    public boolean isDecidedByTopic() {
+        return decidedByTopic;
+    }
+
+    /** Returns the spam probability that the segment would have without the topic. */
+    public double ownSpamProbability() {
+        return ownSpamProbability;
+    }
+
+    /** Explains the score that determines the probabilities. */
+    public Explanation explain(Verdict verdict) {
+        return decidedByTopic ? topic.explain(verdict, scores) : explainOwnScore(verdict);
+    }
+
+    /** Explains the score that would determine the probabilities without the topic. */
+    public Explanation explainOwnScore(Verdict verdict) {
+        boolean binary = scores.scorer().outputLayer().isBinary();
+        return scores.explain(verdict, binary ? scores.decidingOutput() : label);
+    }
+}

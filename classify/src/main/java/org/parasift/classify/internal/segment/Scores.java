@@ -1,0 +1,73 @@
+package org.parasift.classify.internal.segment;
+
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+
+/** The scores of one segment without the article's topic, and the scorer that can explain them. Reusable. */
+public final class Scores {
+    private final double[] values;
+    private SegmentScorer scorer;
+    private int index;
+    private boolean knowsFeatures;
+
+    /** Creates room for the scores of a text model, or of any scorer with fewer outputs. */
+    public Scores(TextModelScorer scorer) {
+        this.values = new double[scorer.model().scorer().outputs()];
+        this.scorer = scorer;
+    }
+
+    /** Replaces the scores with those that a scorer gives one of its segments. */
+    public void compute(SegmentScorer newScorer, int newIndex) {
+        scorer = newScorer;
+        index = newIndex;
+        knowsFeatures = newScorer.score(newIndex, values);
+    }
+
+    /** Returns the scorer. */
+    public SegmentScorer scorer() {
+        return scorer;
+    }
+
+    /** Returns the segment's index in the text of the scorer. */
+    public int index() {
+        return index;
+    }
+
+    /** Returns all scores, which must not be modified. */
+    public double[] values() {
+        return values;
+    }
+
+    /** Returns whether the scores depend on more than a linear model's bias. */
+    public boolean knowsFeatures() {
+        return knowsFeatures;
+    }
+
+    /** Returns the log-odds of the second label in a binary model: the greatest of the segment's own scores. */
+    public double logOdds() {
+        return values[decidingOutput()];
+    }
+
+    /** Returns the index of {@link #logOdds}. */
+    int decidingOutput() {
+        return greatest(0, scorer.ownOutputs());
+    }
+
+    /** Returns the index of the greatest score in a range; the last one in a tie. */
+    public int greatest(int from, int to) {
+        int greatest = from;
+        for (int output = from + 1; output < to; output++) {
+            if (values[output] >= values[greatest]) {
+                greatest = output;
+            }
+        }
+        return greatest;
+    }
+
+    /** Explains one score. */
+    public Explanation explain(Verdict verdict, int output) {
+        return scorer.explain(verdict, index, output);
+    }
+}

@@ -1,0 +1,56 @@
+package org.parasift.classify.internal.segment;
+
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+
+/**
+ * One row of a {@link SegmentTable}: a piece of text that is scored as a whole. It is usually a line, and sometimes
+ * several joined lines or a block of a web page. The fields are the columns that the passes fill, in their order.
+ */
+public final class Segment {
+    /** The position of this row, and of the segment among the paragraphs of the prepared text. */
+    public final int index;
+
+    /** The segment's start in the prepared text. */
+    public int start;
+
+    /** The segment's end in the prepared text, exclusive. */
+    public int end;
+
+    /** The segment's own scores. They depend neither on the topic nor on rescoring. */
+    public final Scores scores;
+
+    /** The current prediction, which a rescoring pass may base on other scores. */
+    public final Prediction prediction;
+
+    /** The evidence behind the prediction. */
+    public Basis basis = Basis.PARAGRAPH;
+
+    /** The markup model's probability that this is story text, for a block that the text model scores; otherwise 0. */
+    public double markupStoryProbability;
+
+    /** What happens to the segment. */
+    public Decision decision = Decision.KEEP;
+
+    Segment(int index, Scores scores, int labels) {
+        this.index = index;
+        this.scores = scores;
+        this.prediction = new Prediction(scores, labels);
+    }
+
+    /** Returns the number of characters. */
+    public int length() {
+        return end - start;
+    }
+
+    /** Returns whether the text model considers the segment spam, and no rescoring pass has settled it yet. */
+    public boolean canBeRescored() {
+        return prediction.isSpam() && (basis == Basis.PARAGRAPH || basis == Basis.JOINED_LINES);
+    }
+
+    /** Takes over the prediction and basis of a segment in another table. */
+    public void adopt(Segment other) {
+        prediction.set(other.prediction.scores(), other.prediction.topic());
+        basis = other.basis;
+    }
+}

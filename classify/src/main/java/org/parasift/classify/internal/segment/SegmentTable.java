@@ -1,0 +1,175 @@
+package org.parasift.classify.internal.segment;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * The analysis of one article: a row for each {@link Segment}, and the results that apply to the whole article. Passes
+ * communicate only through this table. It reuses its rows for the next article. Owned by one thread.
+ */
+public final class SegmentTable {
+    private final TextModelScorer textScorer;
+    private final int labels;
+    private final boolean modelFiltersTopic;
+    private final List<Segment> rows = new ArrayList<>();
+    private int size;
+    private int[] segmentOfLine = {};
+    private int lines;
+
+    private ArticleSettings settings = ArticleSettings.DEFAULT;
+    private boolean otherLanguage;
+    private boolean scored;
+    private boolean allStory;
+    private @Nullable ArticleTopic topic;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param textScorer determines how many scores a row has room for
+     * @param labels the number of probabilities in a row
+     * @param modelFiltersTopic false if the model at most reports the topic
+     */
+    public SegmentTable(TextModelScorer textScorer, int labels, boolean modelFiltersTopic) {
+        this.textScorer = textScorer;
+        this.labels = labels;
+        this.modelFiltersTopic = modelFiltersTopic;
+    }
+
+    /** Empties the table for another article. */
+    public void reset(ArticleSettings newSettings) {
+        settings = newSettings;
+        size = 0;
+        lines = 0;
+        otherLanguage = false;
+        scored = false;
+        allStory = false;
+        topic = null;
+    }
+
+    /** Returns the article's site and title, and whether the topic filter is off. */
+    public ArticleSettings settings() {
+        return settings;
+    }
+
+    /** Switches the topic filter off or on. The scores and the topic stay valid, but the predictions do not. */
+    public void setAnyTopic(boolean anyTopic) {
+        settings = settings.withAnyTopic(anyTopic);
+    }
+
+    /** Appends a segment with its span in the prepared text. */
+    public void addSegment(int start, int end) {
+        if (size == rows.size()) {
+            rows.add(new Segment(size, new Scores(textScorer), labels));
+        }
+        Segment segment = rows.get(size++);
+        segment.start = start;
+        segment.end = end;
+        segment.markupStoryProbability = 0;
+    }
+
+    /** Appends a line of the original article, which belongs to the segment with this index. */
+    public void addLine(int segment) {
+        segmentOfLine = lines < segmentOfLine.length ? segmentOfLine : Arrays.copyOf(segmentOfLine, 2 * lines + 16);
+        segmentOfLine[lines++] = segment;
+    }
+
+    /** Appends one segment and one line for each paragraph of an article. */
+    public void addParagraphs(Article article) {
+        for (int p = 0; p < article.paragraphs().size(); p++) {
+            Paragraph paragraph = article.paragraphs().get(p);
+            addLine(size);
+            addSegment(paragraph.start(), paragraph.end());
+        }
+    }
+
+    /** Appends one segment and one line for a text that is not split. */
+    public void addSingleText(int length) {
+        addLine(size);
+        addSegment(0, length);
+    }
+
+    /** Returns the number of segments. */
+    public int size() {
+        return size;
+    }
+
+    /** Returns a segment. */
+    public Segment get(int index) {
+        return rows.get(Objects.checkIndex(index, size));
+    }
+
+    /** Returns the number of lines in the original article. */
+    public int lines() {
+        return lines;
+    }
+
+    /** Returns the segment that contains a line of the original article. */
+    public Segment ofLine(int line) {
+        return rows.get(segmentOfLine[Objects.checkIndex(line, lines)]);
+    }
+
+    /** Records whether the article is in another language than the text model's. */
+    public void setOtherLanguage(boolean isOtherLanguage) {
+        otherLanguage = isOtherLanguage;
+    }
+
+    /** Returns whether the article is in another language than the text model's. */
+    public boolean isOtherLanguage() {
+        return otherLanguage;
+    }
+
+    /** Fills the scores of all segments. */
+    public void score(SegmentScorer scorer) {
+        for (int i = 0; i < size; i++) {
+            rows.get(i).scores.compute(scorer, i);
+        }
+        scored = true;
+    }
+
+    /** Returns whether the segments have their scores. */
+    public boolean isScored() {
+        return scored;
+    }
+
+    /** Declares that the boilerplate has been removed from the article, so that every segment is evidence of its topic. */
+    public void markAllStory() {
+        allStory = true;
+    }
+
+    /** Returns whether {@link #markAllStory} was called. */
+    public boolean isAllStory() {
+        return allStory;
+    }
+
+    /** Records the article's topic. */
+    public void setTopic(ArticleTopic newTopic) {
+        topic = newTopic;
+    }
+
+    /** Returns whether the topic filter is on. */
+    public boolean filtersTopic() {
+        return modelFiltersTopic && !settings.anyTopic();
+    }
+
+    /** Returns the topic that predictions take into account: none if the filter is off. */
+    public ArticleTopic filteredTopic() {
+        return filtersTopic() ? topic() : ArticleTopic.NONE;
+    }
+
+    /** Returns whether the topic has been recorded. */
+    public boolean hasTopic() {
+        return topic != null;
+    }
+
+    /** Returns the topic; {@link ArticleTopic#NONE} until one is recorded. */
+    public ArticleTopic topic() {
+        return Objects.requireNonNullElse(topic, ArticleTopic.NONE);
+    }
+}
