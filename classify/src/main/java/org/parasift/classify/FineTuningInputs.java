@@ -2,7 +2,7 @@ package org.parasift.classify;
 
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.Scores;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
@@ -33,7 +33,7 @@ public interface FineTuningInputs {
         Pipeline pipeline = classifier.model().pipeline();
         SegmentTable table = pipeline.analyzer().analyze(article, classifier.settings());
         for (int line = 0; line < table.lines(); line++) {
-            Scores scores = table.ofLine(line).prediction.scores();
+            SegmentScores scores = table.ofLine(line).prediction.scores();
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 Page page = scorer.text().page();
                 pipeline.extractor().bags(page, scores.index(), features);

@@ -15,8 +15,8 @@ import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
 import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Prediction;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -319,7 +319,7 @@ public final class ParagraphClassifier {
     }
 
     private static Verdict verdict(Segment segment, Paragraph paragraph) {
-        Prediction prediction = segment.prediction;
+        SegmentPrediction prediction = segment.prediction;
         return new Verdict(
                 paragraph,
                 prediction.labels().get(prediction.label()),

@@ -7,7 +7,7 @@ import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Scores;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 
 /**
@@ -18,7 +18,7 @@ public final class TreeTopicPass implements Pass {
     private final TreeTopic topic;
 
     public TreeTopicPass(TextModelScorer textScorer) {
-        this.topic = new TreeTopic(new Scores(textScorer));
+        this.topic = new TreeTopic(new SegmentScores(textScorer));
     }
 
     @Override
@@ -43,30 +43,30 @@ public final class TreeTopicPass implements Pass {
     }
 
     private static final class TreeTopic implements ArticleTopic {
-        private Scores firstSegment;
+        private SegmentScores firstSegment;
 
-        TreeTopic(Scores firstSegment) {
+        TreeTopic(SegmentScores firstSegment) {
             this.firstSegment = firstSegment;
         }
 
         @Override
-        public double minimumScore(Scores segment) {
-            Scores source = source(segment);
+        public double minimumScore(SegmentScores segment) {
+            SegmentScores source = source(segment);
             return source.values()[topicOutput(source)];
         }
 
         @Override
-        public Explanation explain(Verdict verdict, Scores segment) {
-            Scores source = source(segment);
+        public Explanation explain(Verdict verdict, SegmentScores segment) {
+            SegmentScores source = source(segment);
             return source.explain(verdict, topicOutput(source));
         }
 
         /** The blocks of a web page have no topic score, and take that of the story's first segment. */
-        private Scores source(Scores segment) {
+        private SegmentScores source(SegmentScores segment) {
             return segment.scorer().readsMarkup() ? firstSegment : segment;
         }
 
-        private static int topicOutput(Scores scores) {
+        private static int topicOutput(SegmentScores scores) {
             return scores.greatest(SegmentScorer.TOPIC, scores.values().length);
         }
     }

@@ -6,8 +6,8 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Topic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Prediction;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentTable;
 
 /**
@@ -33,7 +33,7 @@ public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) impl
     }
 
     private void decide(Segment segment, boolean singleLine, boolean uncertainTopic) {
-        Prediction prediction = segment.prediction;
+        SegmentPrediction prediction = segment.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
         segment.decision =

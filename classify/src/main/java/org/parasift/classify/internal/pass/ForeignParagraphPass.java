@@ -7,8 +7,8 @@ import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Scores;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.text.LineForm;
@@ -22,7 +22,7 @@ public final class ForeignParagraphPass implements Pass {
     private final PreparedText text;
     private final LanguageCheck language;
     private final boolean overridesTopic;
-    private final Scores evenOdds;
+    private final SegmentScores evenOdds;
     private final Tokens tokens = new Tokens();
 
     /** Creates the pass. Unless {@code overridesTopic}, a quotation is dropped along with its off-topic article. */
@@ -30,7 +30,7 @@ public final class ForeignParagraphPass implements Pass {
         this.text = textScorer.text();
         this.language = language;
         this.overridesTopic = overridesTopic;
-        this.evenOdds = new Scores(textScorer);
+        this.evenOdds = new SegmentScores(textScorer);
         evenOdds.compute(UnknownLanguageScorer.of(textScorer.model()), 0);
     }
 

@@ -10,9 +10,9 @@ import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Prediction;
-import org.parasift.classify.internal.segment.Scores;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
@@ -61,7 +61,7 @@ public final class LongParagraphPass implements Pass {
             return;
         }
         sentenceScorer.start(table.settings().site());
-        Prediction deciding = decidingSentence(sentences, table.filteredTopic());
+        SegmentPrediction deciding = decidingSentence(sentences, table.filteredTopic());
         if (deciding.isSpam()) {
             segment.basis = Basis.PARAGRAPH;
         } else {
@@ -90,18 +90,18 @@ public final class LongParagraphPass implements Pass {
     }
 
     /** Returns the prediction for the sentence whose spam probability is the tenth percentile by characters. */
-    private Prediction decidingSentence(Article sentences, ArticleTopic topic) {
-        List<Prediction> predictions = new ArrayList<>();
+    private SegmentPrediction decidingSentence(Article sentences, ArticleTopic topic) {
+        List<SegmentPrediction> predictions = new ArrayList<>();
         for (Paragraph sentence : sentences.paragraphs()) {
-            Scores scores = new Scores(sentenceScorer);
+            SegmentScores scores = new SegmentScores(sentenceScorer);
             scores.compute(sentenceScorer, sentence.index());
-            Prediction prediction = new Prediction(scores);
+            SegmentPrediction prediction = new SegmentPrediction(scores);
             prediction.set(scores, topic);
             predictions.add(prediction);
         }
-        predictions.sort(Comparator.comparingDouble(Prediction::spamProbability));
+        predictions.sort(Comparator.comparingDouble(SegmentPrediction::spamProbability));
         double left = STORY * sentences.text().length();
-        for (Prediction prediction : predictions) {
+        for (SegmentPrediction prediction : predictions) {
             left -= sentences.paragraphs().get(prediction.scores().index()).length();
             if (left <= 0) {
                 return prediction;

@@ -8,7 +8,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Scores;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
 import org.parasift.classify.internal.weights.Logistic;
@@ -52,12 +52,12 @@ final class ScoredTopic implements ArticleTopic {
     }
 
     @Override
-    public double minimumScore(Scores segment) {
+    public double minimumScore(SegmentScores segment) {
         return status == Topic.Status.OFF_TOPIC ? bias - logit : -LIMIT;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, Scores segment) {
+    public Explanation explain(Verdict verdict, SegmentScores segment) {
         List<Reason> reasons = status == Topic.Status.OFF_TOPIC
                 ? List.of(new Reason("bias", 1, bias), new Reason("topic", Logistic.of(logit), -logit))
                 : List.of(new Reason("bias", 1, -LIMIT));

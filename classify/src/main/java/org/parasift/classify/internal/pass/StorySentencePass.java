@@ -7,9 +7,9 @@ import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Prediction;
-import org.parasift.classify.internal.segment.Scores;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Layout;
 
@@ -20,12 +20,12 @@ import org.parasift.classify.internal.text.Layout;
 public final class StorySentencePass implements Pass {
     private final TextModelScorer original;
     private final TextModelScorer reduced;
-    private final Prediction candidate;
+    private final SegmentPrediction candidate;
 
     public StorySentencePass(TextModelScorer textScorer) {
         this.original = textScorer;
         this.reduced = new TextModelScorer(textScorer.model());
-        this.candidate = new Prediction(new Scores(reduced));
+        this.candidate = new SegmentPrediction(new SegmentScores(reduced));
     }
 
     @Override
@@ -66,7 +66,7 @@ public final class StorySentencePass implements Pass {
     }
 
     private void rescore(Segment segment, ArticleTopic topic) {
-        Scores scores = new Scores(reduced);
+        SegmentScores scores = new SegmentScores(reduced);
         scores.compute(reduced, segment.index);
         candidate.set(scores, topic);
         if (candidate.spamProbability() < segment.prediction.spamProbability()) {

@@ -8,9 +8,9 @@ import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Prediction;
-import org.parasift.classify.internal.segment.Scores;
 import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.classify.internal.topic.TopicClassifier;
@@ -23,7 +23,7 @@ public final class TopicPass implements Pass {
     private final DecisionPolicy policy;
     private final Page page;
     private final ScoredTopic topic;
-    private final Prediction ownPrediction;
+    private final SegmentPrediction ownPrediction;
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
@@ -32,7 +32,7 @@ public final class TopicPass implements Pass {
         this.policy = policy;
         this.page = textScorer.text().page();
         this.topic = new ScoredTopic(classifier, page, isStory);
-        this.ownPrediction = new Prediction(new Scores(textScorer));
+        this.ownPrediction = new SegmentPrediction(new SegmentScores(textScorer));
     }
 
     @Override

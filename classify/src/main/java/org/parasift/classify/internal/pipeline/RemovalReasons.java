@@ -8,7 +8,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.segment.Prediction;
+import org.parasift.classify.internal.segment.SegmentPrediction;
 
 /** Describes why a paragraph was removed, as a short phrase without numbers so that reports can group by it. */
 public final class RemovalReasons {
@@ -29,7 +29,7 @@ public final class RemovalReasons {
     }
 
     /** Returns the reason that the scores of a dropped segment give. */
-    public static String of(Verdict verdict, Prediction prediction, String dropLabel) {
+    public static String of(Verdict verdict, SegmentPrediction prediction, String dropLabel) {
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons());
         }

@@ -11,21 +11,21 @@ public interface ArticleTopic {
     /** The topic of an article that was not checked, or for which the filter is off. It changes no prediction. */
     ArticleTopic NONE = new ArticleTopic() {
         @Override
-        public double minimumScore(Scores segment) {
+        public double minimumScore(SegmentScores segment) {
             return Double.NEGATIVE_INFINITY;
         }
 
         @Override
-        public Explanation explain(Verdict verdict, Scores segment) {
+        public Explanation explain(Verdict verdict, SegmentScores segment) {
             throw new IllegalStateException("a topic that was not checked decides no prediction");
         }
     };
 
     /** Returns the log-odds of spam that the topic alone gives a segment. */
-    double minimumScore(Scores segment);
+    double minimumScore(SegmentScores segment);
 
     /** Splits {@link #minimumScore} into contributions. */
-    Explanation explain(Verdict verdict, Scores segment);
+    Explanation explain(Verdict verdict, SegmentScores segment);
 
     /** Returns the status that the topic model gives the article. */
     default Topic.Status status() {

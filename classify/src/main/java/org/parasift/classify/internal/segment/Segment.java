@@ -18,10 +18,10 @@ public final class Segment {
     public int end;
 
     /** The segment's own scores. They depend neither on the topic nor on rescoring. */
-    public final Scores scores;
+    public final SegmentScores scores;
 
     /** The current prediction, which a rescoring pass may base on other scores. */
-    public final Prediction prediction;
+    public final SegmentPrediction prediction;
 
     /** The evidence behind the prediction. */
     public Basis basis = Basis.PARAGRAPH;
@@ -32,10 +32,10 @@ public final class Segment {
     /** What happens to the segment. */
     public Decision decision = Decision.KEEP;
 
-    Segment(int index, Scores scores, int labels) {
+    Segment(int index, SegmentScores scores, int labels) {
         this.index = index;
         this.scores = scores;
-        this.prediction = new Prediction(scores, labels);
+        this.prediction = new SegmentPrediction(scores, labels);
     }
 
     /** Returns the number of characters. */

@@ -66,7 +66,7 @@ public final class SegmentTable {
     /** Appends a segment with its span in the prepared text. */
     public void addSegment(int start, int end) {
         if (size == rows.size()) {
-            rows.add(new Segment(size, new Scores(textScorer), labels));
+            rows.add(new Segment(size, new SegmentScores(textScorer), labels));
         }
         Segment segment = rows.get(size++);
         segment.start = start;

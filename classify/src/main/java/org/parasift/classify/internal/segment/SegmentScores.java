@@ -6,14 +6,14 @@ import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 
 /** The scores of one segment without the article's topic, and the scorer that can explain them. Reusable. */
-public final class Scores {
+public final class SegmentScores {
     private final double[] values;
     private SegmentScorer scorer;
     private int index;
     private boolean knowsFeatures;
 
     /** Creates room for the scores of a text model, or of any scorer with fewer outputs. */
-    public Scores(TextModelScorer scorer) {
+    public SegmentScores(TextModelScorer scorer) {
         this.values = new double[scorer.model().scorer().outputs()];
         this.scorer = scorer;
     }

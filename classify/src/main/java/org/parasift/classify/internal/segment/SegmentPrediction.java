@@ -12,26 +12,26 @@ import org.parasift.classify.internal.score.OutputLayer;
  * <p>The greater of the two scores counts. An off-topic article therefore raises the spam probability of its segments,
  * and one threshold serves for both reasons to drop a segment.
  */
-public final class Prediction {
+public final class SegmentPrediction {
     private final double[] probabilities;
-    private Scores scores;
+    private SegmentScores scores;
     private ArticleTopic topic = ArticleTopic.NONE;
     private int label;
     private boolean decidedByTopic;
     private double ownSpamProbability;
 
     /** Creates a prediction for the labels of some scores. It is empty until {@link #set} is called. */
-    public Prediction(Scores scores) {
+    public SegmentPrediction(SegmentScores scores) {
         this(scores, scores.scorer().outputLayer().labels().size());
     }
 
-    Prediction(Scores scores, int labels) {
+    SegmentPrediction(SegmentScores scores, int labels) {
         this.scores = scores;
         this.probabilities = new double[labels];
     }
 
     /** Computes the probabilities. The scores must not change while the prediction is in use. */
-    public void set(Scores newScores, ArticleTopic newTopic) {
+    public void set(SegmentScores newScores, ArticleTopic newTopic) {
         scores = newScores;
         topic = newTopic;
         decidedByTopic = false;
@@ -62,7 +62,7 @@ public final class Prediction {
     }
 
     /** Returns the scores behind the prediction. */
-    public Scores scores() {
+    public SegmentScores scores() {
         return scores;
     }
 
