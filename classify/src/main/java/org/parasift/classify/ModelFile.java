@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.function.Function;
 import org.parasift.classify.internal.format.ModelContainer;
 
 /**
@@ -80,11 +81,16 @@ public final class ModelFile {
      * @throws ModelFormatException if the file is not a model that this version supports
      */
     public static Model read(Path file) throws IOException {
+        return read(file, ModelFile::parse);
+    }
+
+    /** Parses a file of any kind of model, and names the file in errors. */
+    static <T> T read(Path file, Function<byte[], T> parser) throws IOException {
         if (Files.size(file) > Integer.MAX_VALUE - 64) {
             throw new ModelFormatException(file + ": " + Files.size(file) + " bytes (expected less than 2 GB)");
         }
         try {
-            return parse(Files.readAllBytes(file));
+            return parser.apply(Files.readAllBytes(file));
         } catch (ModelFormatException e) {
             throw new ModelFormatException(file + ": " + e.getMessage(), e);
         }

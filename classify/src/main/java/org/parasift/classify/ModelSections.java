@@ -11,6 +11,7 @@ import org.parasift.classify.internal.format.MemorySections;
 import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.RecipeSections;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
@@ -22,7 +23,6 @@ import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
-import org.parasift.features.VectorTable;
 
 /** Reads and writes the sections of a model file. */
 final class ModelSections {
@@ -55,9 +55,7 @@ final class ModelSections {
     }
 
     static void write(Model model, ModelWriter out) throws IOException {
-        Optional<VectorTable> custom = model.recipe().vectorTable().filter(table -> !table.isBuiltIn());
-        out.optional("VECS", custom, (table, to) -> to.writeBlock(table.toBytes()));
-        out.section("RECP", to -> to.writeText(model.recipe().toString()));
+        RecipeSections.write(model.recipe(), out);
         out.section("LABL", to -> to.writeTexts(model.labels()));
         Knowledge knowledge = model.knowledge();
         out.optional("IDFS", knowledge.idf(), WeightSections::writeIdf);
@@ -99,10 +97,7 @@ final class ModelSections {
     static Model read(ModelReader in) {
         ModelContainer file = new ModelContainer(in, List.of(TAGS));
         try {
-            Optional<VectorTable> table =
-                    file.optional("VECS", from -> VectorTable.parse(from.readBlock("vector table")));
-            String text = file.required("RECP", from -> from.readText("recipe"));
-            FeatureRecipe recipe = FeatureRecipe.parse(text, table.stream().toList());
+            FeatureRecipe recipe = RecipeSections.read(file);
             List<String> labels = file.required("LABL", from -> from.readTexts("labels"));
             Knowledge knowledge = new Knowledge(
                     file.optional("IDFS", WeightSections::readIdf),

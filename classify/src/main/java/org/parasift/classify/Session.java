@@ -2,7 +2,7 @@ package org.parasift.classify;
 
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.Prediction;
+import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.text.Article;
 
@@ -66,7 +66,7 @@ public final class Session {
      * @throws IndexOutOfBoundsException if there is no such paragraph
      */
     public int classify(int paragraph) {
-        Prediction prediction = table.ofLine(paragraph).prediction;
+        SegmentPrediction prediction = table.ofLine(paragraph).prediction;
         System.arraycopy(prediction.probabilities(), 0, probabilities, 0, probabilities.length);
         return prediction.label();
     }

@@ -18,13 +18,16 @@ import java.util.zip.CheckedOutputStream;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.ModelFormatException;
 
-/** Reads and writes the header, tagged sections and checksum that text and markup models share. */
+/** Reads and writes the header, tagged sections and checksum that all kinds of model share. */
 public final class ModelContainer {
     /** The file signature. Its last four bytes detect text-mode conversion. */
     private static final byte[] MAGIC = {(byte) 0x89, 'P', 'S', 'M', '\r', '\n', 0x1A, '\n'};
 
     /** The newest version that is read and written. */
-    static final int VERSION = 4;
+    static final int VERSION = 5;
+
+    /** The tag of the first section of a multi-label model. */
+    public static final String MULTI_LABEL = "MLAB";
 
     private final Map<String, ModelReader> sections = new HashMap<>();
 
@@ -40,6 +43,10 @@ public final class ModelContainer {
             int place = tags.indexOf(name);
             if (place < 0 && name.equals("MRK1")) {
                 throw new ModelFormatException("this is a markup model (use --markup-model)");
+            }
+            if (place < 0 && name.equals(MULTI_LABEL)) {
+                throw new ModelFormatException("this is a multi-label model (use it with predict, evaluate, explain or"
+                        + " inspect, or with MultiLabelClassifier in Java)");
             }
             if (place <= at) {
                 throw new ModelFormatException("section '" + name + "' "

@@ -49,7 +49,7 @@ public final class ModelReader {
     }
 
     /** Reads varints: seven bits per byte, low bits first. */
-    long[] readVarints(int count, String what) {
+    public long[] readVarints(int count, String what) {
         need(count, 1, what);
         long[] read = new long[count];
         byte[] all = bytes.array();
@@ -80,7 +80,7 @@ public final class ModelReader {
     }
 
     /** Reads a count and checks that enough bytes remain for that many items of at least {@code minSize} bytes. */
-    int readCount(long minSize, String what) {
+    public int readCount(long minSize, String what) {
         int count = readInt(what);
         need(count, Math.max(1, minSize), what);
         return count;
@@ -117,7 +117,7 @@ public final class ModelReader {
         return read;
     }
 
-    double[] readDoubles(int count, String what) {
+    public double[] readDoubles(int count, String what) {
         need(count, 8, what);
         double[] read = new double[count];
         bytes.asDoubleBuffer().get(read);

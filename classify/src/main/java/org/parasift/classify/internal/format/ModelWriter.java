@@ -50,7 +50,7 @@ public final class ModelWriter extends DataOutputStream {
     }
 
     /** Writes the items with indices below {@code count}, but not their number. */
-    void writeEach(int count, Output<Integer> item) throws IOException {
+    public void writeEach(int count, Output<Integer> item) throws IOException {
         for (int i = 0; i < count; i++) {
             item.write(i);
         }
@@ -76,7 +76,7 @@ public final class ModelWriter extends DataOutputStream {
     }
 
     /** Writes a varint: seven bits per byte, low bits first. */
-    void writeVarint(long number) throws IOException {
+    public void writeVarint(long number) throws IOException {
         long left = number;
         while (left >>> 7 != 0) {
             writeByte((int) (left & 0x7F) | 0x80);

@@ -1,0 +1,118 @@
+package org.parasift.classify;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.features.FeatureRecipe;
+
+/**
+ * Assigns any number of labels to a text, with a model from {@code parasift train --multi-label}. Each label has its own
+ * probability, independent of the others. Immutable and thread-safe.
+ *
+ * <pre>{@code
+ * MultiLabelClassifier classifier = MultiLabelClassifier.load(Path.of("tags.psm"));
+ * List<String> labels = classifier.predict("Wheat exports rose after the ceasefire.").labels();
+ * }</pre>
+ */
+public final class MultiLabelClassifier {
+    private final MultiLabelModel model;
+
+    private MultiLabelClassifier(MultiLabelModel model) {
+        this.model = model;
+    }
+
+    /**
+     * Loads a classifier from a model file.
+     *
+     * @param file the {@code .psm} file
+     * @return the classifier
+     * @throws IOException if the file cannot be read
+     * @throws ModelFormatException if the file is not a multi-label model that this version can use
+     */
+    public static MultiLabelClassifier load(Path file) throws IOException {
+        return new MultiLabelClassifier(ModelFile.read(file, MultiLabelModel::read));
+    }
+
+    /**
+     * Reads a classifier from a stream.
+     *
+     * @param in the source, which is read to its end and stays open
+     * @return the classifier
+     * @throws IOException if reading fails
+     * @throws ModelFormatException if the data is not a multi-label model that this version can use
+     */
+    public static MultiLabelClassifier read(InputStream in) throws IOException {
+        return new MultiLabelClassifier(MultiLabelModel.read(in.readAllBytes()));
+    }
+
+    /**
+     * Writes the model in the {@code .psm} format.
+     *
+     * @param out the destination, which stays open
+     * @throws IOException if writing fails
+     */
+    public void write(OutputStream out) throws IOException {
+        model.write(out);
+    }
+
+    /**
+     * Predicts the labels of a text.
+     *
+     * @param text the whole text; line breaks have no special meaning
+     * @return the labels that apply, and the probabilities of all labels
+     */
+    public MultiLabelPrediction predict(String text) {
+        return new MultiLabelPrediction(model, model.scores(text));
+    }
+
+    /**
+     * Explains the probability of one label.
+     *
+     * @param text the whole text
+     * @param label the label
+     * @return the contributions, starting with the bias; summed in this order, they equal the label's log-odds before calibration
+     * @throws IllegalArgumentException if the model has no such label
+     */
+    public List<Reason> explain(String text, String label) {
+        int index = Collections.binarySearch(model.labels(), label);
+        if (index < 0) {
+            throw new IllegalArgumentException("the model has no label '" + label + "'");
+        }
+        return List.copyOf(model.reasons(text, index));
+    }
+
+    /** {@return all labels of the model, sorted} */
+    public List<String> labels() {
+        return model.labels();
+    }
+
+    /** {@return the probability from which a label is predicted} */
+    public double threshold() {
+        return model.probability(model.rule().threshold());
+    }
+
+    /**
+     * Tells whether a text that reaches the threshold for no label gets its most probable one. Training enables this
+     * if nearly every training text has a label.
+     *
+     * @return true if every text with a word that the model knows gets at least one label
+     */
+    public boolean predictsAtLeastOneLabel() {
+        return model.rule().atLeastOne();
+    }
+
+    /** {@return the features that the model extracts} */
+    public FeatureRecipe recipe() {
+        return model.recipe();
+    }
+
+    /** {@return the provenance: data, settings, versions and metrics} */
+    public SortedMap<String, String> manifest() {
+        return model.manifest();
+    }
+}

@@ -1,0 +1,45 @@
+package org.parasift.classify;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.parasift.classify.internal.multilabel.MultiLabelModel;
+
+/** The result of {@link MultiLabelClassifier#predict}. Immutable and thread-safe. */
+public final class MultiLabelPrediction {
+    private final MultiLabelModel model;
+    private final double[] scores;
+    private final List<String> labels;
+
+    MultiLabelPrediction(MultiLabelModel model, double[] scores) {
+        this.model = model;
+        this.scores = scores;
+        this.labels = Arrays.stream(model.select(scores))
+                .mapToObj(model.labels()::get)
+                .toList();
+    }
+
+    /** {@return the predicted labels, the most probable first; possibly none} */
+    public List<String> labels() {
+        return labels;
+    }
+
+    /**
+     * Returns the probability that a label applies. The probabilities of different labels need not sum to 1.
+     *
+     * @param label any label, predicted or not
+     * @return its probability, or 0 if the model has no such label
+     */
+    public double probability(String label) {
+        int index = Collections.binarySearch(model.labels(), label);
+        return index < 0 ? 0 : model.probability(scores[index]);
+    }
+
+    @Override
+    public String toString() {
+        return labels.stream()
+                .map(label -> label + " " + probability(label))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+}
