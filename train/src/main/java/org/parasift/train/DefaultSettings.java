@@ -44,7 +44,8 @@ public final class DefaultSettings {
                 : List.of(first, new Choice.Candidate(EXACT, Recipes.named("words"), "words"), fast);
     }
 
-    private static boolean isSmall(Corpus corpus) {
+    /** Returns whether the data is small enough for pretrained vectors to help. */
+    static boolean isSmall(Corpus corpus) {
         List<Example> rows = corpus.counted();
         return rows.size() <= MAX_ROWS
                 && rows.stream().mapToLong(row -> row.text().length()).sum() <= MAX_CHARS;

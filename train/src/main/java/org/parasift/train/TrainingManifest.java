@@ -5,9 +5,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.corpus.Sketches;
 import org.parasift.train.corpus.Split;
 import org.parasift.train.eval.Evaluation;
+import org.parasift.train.eval.MultiLabelScores;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TrainerSpec;
 
@@ -21,10 +23,37 @@ final class TrainingManifest {
     /** Returns the entries that do not depend on the format of the model. */
     static SortedMap<String, String> of(
             Corpus corpus, Split split, Evaluation evaluation, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
-        TreeMap<String, String> manifest = new TreeMap<>();
+        SortedMap<String, String> manifest = ofRun(corpus, split, recipe, trainer, seed);
+        manifest.put("data.labels", String.join(", ", corpus.labels()));
+        if (!corpus.plain()) {
+            manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
+        }
+        manifest.put("scores.accuracy", figure(evaluation.scores().accuracy()));
+        manifest.put("scores.averagePrecision", figure(evaluation.scores().averagePrecision()));
+        manifest.put("scores.macroF1", figure(evaluation.scores().macroF1()));
+        evaluation.scores().perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
+        return manifest;
+    }
+
+    /** Returns the entries of a multi-label model. It may have thousands of labels, so none is listed. */
+    static SortedMap<String, String> ofMultiLabel(
+            MultiLabelCorpus corpus,
+            Split split,
+            MultiLabelScores scores,
+            FeatureRecipe recipe,
+            TrainerSpec trainer,
+            long seed) {
+        SortedMap<String, String> manifest = ofRun(corpus.texts(), split, recipe, trainer, seed);
+        manifest.put("scores.macroF1", figure(scores.macroF1()));
+        manifest.put("scores.microF1", figure(scores.microF1()));
+        return manifest;
+    }
+
+    private static SortedMap<String, String> ofRun(
+            Corpus corpus, Split split, FeatureRecipe recipe, TrainerSpec trainer, long seed) {
+        SortedMap<String, String> manifest = new TreeMap<>();
         manifest.put("data.articles", Integer.toString(corpus.articles().size()));
         manifest.put("data.counted", Integer.toString(corpus.counted().size()));
-        manifest.put("data.labels", String.join(", ", corpus.labels()));
         manifest.put("data.rows", Integer.toString(corpus.examples().size()));
         corpus.hashes().forEach((file, hash) -> manifest.put("data.sha256." + file, hash));
         long severalLines = corpus.counted().stream()
@@ -33,18 +62,11 @@ final class TrainingManifest {
         if (severalLines > corpus.counted().size() / 10) {
             manifest.put(SEVERAL_LINES, Long.toString(severalLines));
         }
-        if (!corpus.plain()) {
-            manifest.put(Evaluation.SKETCHES, Sketches.of(corpus.articles()).toString());
-        }
         if (corpus.replaced() > 0) {
             manifest.put("data.replacedSequences", Long.toString(corpus.replaced()));
         }
         manifest.put("recipe", recipe.toString());
-        manifest.put("scores.accuracy", figure(evaluation.scores().accuracy()));
-        manifest.put("scores.averagePrecision", figure(evaluation.scores().averagePrecision()));
         manifest.put("scores.heldOut", split.name() + ", " + split.folds() + " folds of " + split.groups() + " groups");
-        manifest.put("scores.macroF1", figure(evaluation.scores().macroF1()));
-        evaluation.scores().perLabel().forEach((label, of) -> manifest.put("scores.f1." + label, figure(of.f1())));
         manifest.put("seed", Long.toString(seed));
         manifest.put("trainer", trainer.toString());
         manifest.putAll(Fitter.versions());

@@ -41,7 +41,11 @@ record TrainingOutput(Path model, Path manifest, Path metrics) {
 
     /** Converts held-out scores to the contents of the metrics file. */
     static ObjectNode metrics(Evaluation evaluation, Split split) {
-        ObjectNode json = evaluation.toJson();
+        return withSplit(evaluation.toJson(), split);
+    }
+
+    /** Adds a description of the folds to metrics. */
+    static ObjectNode withSplit(ObjectNode json, Split split) {
         json.putObject("split")
                 .put("heldOut", split.name())
                 .put("groups", split.groups())

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads fastText training data: one text per line, with a {@code __label__NAME} token anywhere in it. A line with several
- * labels yields them as a JSON array, which the caller rejects.
+ * labels yields them as a JSON array.
  */
 final class FastTextReader extends DataReader {
     private static final Pattern LABEL = Pattern.compile("(?<!\\S)__label__(\\S++)");

@@ -388,14 +388,18 @@ final class JsonFields {
         });
     }
 
-    /** Returns a scalar, or the only element of an array. Several labels stay JSON, which the corpus reader rejects. */
+    /** Returns a scalar, or the only element of an array. A list of labels stays JSON, which the corpus reader parses. */
     private static Optional<String> value(Field field, JsonNode found) {
-        if (field == Field.LABEL && (found.isArray() ? found.size() > 1 : found.has("choices"))) {
+        if (field == Field.LABEL && isLabelList(found)) {
             return Optional.of(found.toString());
         }
         if (found.isArray() && found.size() == 1) {
             return value(field, found.get(0));
         }
         return found.isNull() || !found.isValueNode() ? Optional.empty() : Optional.of(found.asText());
+    }
+
+    private static boolean isLabelList(JsonNode found) {
+        return found.isArray() ? found.size() != 1 || found.get(0).isTextual() : found.has("choices");
     }
 }

@@ -162,7 +162,7 @@ public record Corpus(
                         file,
                         row.line(),
                         "several labels for one text, " + quote(row.label()),
-                        "one label; give each label its own yes/no column and train one model per --label-column");
+                        "one label; to allow several, train with --multi-label");
             }
         }
     }

@@ -37,21 +37,23 @@ import org.parasift.train.io.TextDecoder;
  */
 public final class CorpusReader {
     private final CorpusOptions options;
+    private final LabelledRows.Kind kind;
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final Notices notices = new Notices();
     private long replaced;
 
     private CorpusReader(CorpusOptions options) {
+        this(options, LabelledRows.Kind.TEXTS);
+    }
+
+    private CorpusReader(CorpusOptions options, LabelledRows.Kind kind) {
         this.options = options;
+        this.kind = kind;
     }
 
     /** Reads a file or folder. */
     public static Corpus read(Path path, CorpusOptions options) throws IOException {
-        CorpusReader reader = new CorpusReader(options);
-        if (!Files.isDirectory(path)) {
-            return reader.file(path.toString(), Utf8.open(path));
-        }
-        return ClassFolders.matches(path) ? reader.classFolders(path) : reader.folder(path);
+        return new CorpusReader(options).fileOrFolder(path);
     }
 
     /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
@@ -79,8 +81,20 @@ public final class CorpusReader {
         return read(file, columns, false);
     }
 
-    private Corpus file(String name, InputStream file) throws IOException {
-        LabelledRows table = rows(name, file, false);
+    /** Creates a reader that keeps label cells as they are, for {@code MultiLabelCorpus}. */
+    static CorpusReader forLabelCells(CorpusOptions options) {
+        return new CorpusReader(options, LabelledRows.Kind.MULTI_LABEL);
+    }
+
+    Corpus fileOrFolder(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            return file(path.toString(), Utf8.open(path));
+        }
+        return ClassFolders.matches(path) ? classFolders(path) : folder(path);
+    }
+
+    Corpus file(String name, InputStream file) throws IOException {
+        LabelledRows table = rows(name, file, kind);
         return corpus(name, !table.inArticles, table.rows);
     }
 
@@ -95,11 +109,11 @@ public final class CorpusReader {
         return corpus(name, name, plain, articles, examples);
     }
 
-    private LabelledRows rows(String name, InputStream file, boolean besideTexts) throws IOException {
+    private LabelledRows rows(String name, InputStream file, LabelledRows.Kind contents) throws IOException {
         try (file) {
             DigestInputStream hashed = Hashes.hashing(file);
             InputStream in = Decompression.open(hashed, name, Decompression.USUAL_RATIO);
-            LabelledRows rows = LabelledRows.read(in, name, options, besideTexts);
+            LabelledRows rows = LabelledRows.read(in, name, options, contents);
             hashed.transferTo(OutputStream.nullOutputStream()); // hashes any bytes that the reader left unread
             hashes.put(Path.of(name).getFileName().toString(), Hashes.sha256(hashed));
             replaced += rows.replaced;
@@ -126,7 +140,8 @@ public final class CorpusReader {
         List<Example> ofKinds = examples.stream()
                 .map(row -> row.labelled(row.label(), kinds.of(row.kind()), row.sure()))
                 .toList();
-        return new Corpus(name, file, plain, articles, ofKinds, hashes, replaced, notices).spelled(labels, notices);
+        Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced, notices);
+        return kind == LabelledRows.Kind.MULTI_LABEL ? corpus : corpus.spelled(labels, notices);
     }
 
     private Corpus classFolders(Path folder) throws IOException {
@@ -140,7 +155,7 @@ public final class CorpusReader {
         Map<String, Article> articles = articles(folder);
         Path file = folder.resolve("labels.csv");
         String labels = file.toString();
-        LabelledRows table = rows(labels, Utf8.open(file), true);
+        LabelledRows table = rows(labels, Utf8.open(file), LabelledRows.Kind.LABELS_ONLY);
         if (!table.inArticles) {
             throw new InputException(labels, 1, "no columns 'article' and 'paragraph'", "both, to find the paragraphs");
         }

@@ -54,7 +54,7 @@ final class LabelledRows {
     private final String file;
     private final CorpusOptions options;
     private final CsvColumns columns;
-    private final boolean beside;
+    private final Kind kind;
     final Notices notices = new Notices();
 
     /** The rows, by article and paragraph. */
@@ -65,17 +65,27 @@ final class LabelledRows {
 
     long replaced;
 
-    private LabelledRows(String file, CorpusOptions options, boolean beside) {
+    /** What a file holds. */
+    enum Kind {
+        /** Texts with one label each. */
+        TEXTS,
+        /** The labels of texts that are stored in other files. */
+        LABELS_ONLY,
+        /** Texts whose label cells are kept as they are, because they may hold several labels or none. */
+        MULTI_LABEL
+    }
+
+    private LabelledRows(String file, CorpusOptions options, Kind kind) {
         this.file = file;
         this.options = options;
         this.columns = options.columns();
-        this.beside = beside;
+        this.kind = kind;
     }
 
-    /** Reads a whole file. One that is stored {@code beside} the texts need not repeat them. */
-    static LabelledRows read(InputStream in, String file, CorpusOptions options, boolean beside) throws IOException {
+    /** Reads a whole file. */
+    static LabelledRows read(InputStream in, String file, CorpusOptions options, Kind kind) throws IOException {
         CsvColumns columns = options.columns();
-        LabelledRows all = new LabelledRows(file, options, beside);
+        LabelledRows all = new LabelledRows(file, options, kind);
         Map<Field, String> fields = new EnumMap<>(Field.class);
         fields.put(Field.ID, Field.ID.usual());
         fields.put(Field.ARTICLE, columns.article());
@@ -87,7 +97,7 @@ final class LabelledRows {
         fields.put(Field.SITE, columns.site());
         RecordOptions how = new RecordOptions(
                 file,
-                new FieldNames(fields, !beside),
+                new FieldNames(fields, kind != Kind.LABELS_ONLY),
                 options.encoding(),
                 options.lenient(),
                 options.largest(),
@@ -182,11 +192,11 @@ final class LabelledRows {
 
     /** Adds a row, and returns false if it is skipped. */
     private boolean add(DataRecord record, String article, int paragraph, Example.Metadata metadata) {
-        String written = SeveralLabels.unwrap(ParagraphSplitter.trim(record.text(Field.LABEL)));
+        String written = labelCell(record);
         String label = MISSING.contains(written) && !options.naIsLabel() ? "" : written;
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));
         Sure sure = sure(record);
-        boolean elsewhere = beside && record.value(Field.TEXT).isEmpty();
+        boolean elsewhere = kind == Kind.LABELS_ONLY && record.value(Field.TEXT).isEmpty();
         if (text.isEmpty() && !elsewhere) {
             return leaveOut(record, "a blank text", "text in column " + quote(columns.text()), "");
         }
@@ -211,6 +221,15 @@ final class LabelledRows {
                 record.text(Field.SITE),
                 metadata));
         return true;
+    }
+
+    /** In multi-label data, a blank cell is an empty list of labels, and only an absent field or a null is missing. */
+    private String labelCell(DataRecord record) {
+        String cell = ParagraphSplitter.trim(record.text(Field.LABEL));
+        if (kind != Kind.MULTI_LABEL) {
+            return SeveralLabels.unwrap(cell);
+        }
+        return cell.isEmpty() && record.value(Field.LABEL).isPresent() ? "[]" : cell;
     }
 
     private boolean leaveOut(DataRecord record, String what, String expected, String hint) {

@@ -1,5 +1,7 @@
 package org.parasift.train.corpus;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,13 +13,24 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.parasift.text.ParagraphSplitter;
 
 /**
- * Detects cells that hold several labels. Lists such as {@code ['a', 'b']} always do. A cell with a separator does only if
+ * Detects and splits cells that hold several labels. Lists such as {@code ['a', 'b']} always do. A cell with a separator does only if
  * the other labels say so, because {@code Sci/Tech}, {@code food, drink} and {@code FOOD#PRICE} are single labels.
  */
 final class SeveralLabels {
-    private static final String QUOTED = "u?'([^']*+)'|\"([^\"]*+)\"";
+    private static final String QUOTED = "u?'([^']*+)'|\"((?:[^\"\\\\]++|\\\\.)*+)\"";
+
+    /** The group of {@link #QUOTED} that matches a string in double quotes. */
+    private static final int DOUBLE_QUOTED = 2;
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String FAST_TEXT_PREFIX = "__label__";
+
+    /** Brackets around something that is neither quoted nor a number. */
+    private static final Pattern BARE = Pattern.compile("(?s)[\\[{]\\s*+(?!u?'|\"|-?[0-9][0-9.]*+[\\s,\\]}]).*");
 
     /** Lists as Python, NumPy, JSON, R, PostgreSQL and Label Studio write them. */
     private static final Pattern LIST = Pattern.compile(
@@ -60,19 +73,55 @@ final class SeveralLabels {
         };
     }
 
+    /**
+     * Returns the distinct labels of a cell in multi-label data. A list gives its elements as they are, and any other
+     * cell is split at the separator.
+     */
+    static Set<String> split(String cell, String separator) {
+        Stream<String> labels = list(cell).map(Set::stream).orElseGet(() -> separated(cell, separator));
+        return labels.map(ParagraphSplitter::trim)
+                .filter(label -> !label.isEmpty())
+                .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static Stream<String> separated(String cell, String separator) {
+        String delimiter = cell.startsWith(FAST_TEXT_PREFIX) ? FAST_TEXT_PREFIX : separator;
+        return Stream.of(cell.split(Pattern.quote(delimiter), -1));
+    }
+
+    /** Returns whether a cell is written as a list. */
+    static boolean isList(String cell) {
+        return list(cell).isPresent();
+    }
+
     /** Returns the distinct elements of a list. One bare word in brackets, such as {@code [deleted]}, is not a list. */
     private static Optional<Set<String>> elements(String cell) {
+        return list(cell)
+                .filter(elements -> elements.size() != 1 || !BARE.matcher(cell).matches());
+    }
+
+    private static Optional<Set<String>> list(String cell) {
         Matcher list = cell.isEmpty() || "[{(c".indexOf(cell.charAt(0)) < 0 ? null : LIST.matcher(cell);
         if (list == null || !list.matches()) {
             return Optional.empty();
         }
         Set<String> elements = new LinkedHashSet<>();
-        boolean bare = false;
         for (Matcher element = ELEMENT.matcher(matched(list)); element.find(); ) {
-            elements.add(matched(element).strip());
-            bare |= element.group(4) != null;
+            elements.add(unescape(element).strip());
         }
-        return bare && elements.size() == 1 ? Optional.empty() : Optional.of(elements);
+        return Optional.of(elements);
+    }
+
+    /** Returns the text of an element, and decodes the escapes of JSON in one that has double quotes. */
+    private static String unescape(Matcher element) {
+        if (element.group(DOUBLE_QUOTED) == null || !element.group().contains("\\")) {
+            return matched(element);
+        }
+        try {
+            return JSON.readValue(element.group(), String.class);
+        } catch (JsonProcessingException e) {
+            return matched(element); // the backslash is not an escape of JSON, so it is part of the label
+        }
     }
 
     /** Returns the group of the alternative that matched. */

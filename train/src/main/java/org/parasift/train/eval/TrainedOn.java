@@ -15,7 +15,12 @@ public final class TrainedOn {
 
     /** Returns the corpus files whose hashes are in the model's manifest, sorted. Copied rows are not detected. */
     public static List<String> files(Model model, Corpus corpus) {
-        Set<String> known = model.manifest().entrySet().stream()
+        return files(model.manifest(), corpus);
+    }
+
+    /** Returns the corpus files whose hashes are in a manifest, sorted. */
+    public static List<String> files(Map<String, String> manifest, Corpus corpus) {
+        Set<String> known = manifest.entrySet().stream()
                 .filter(entry -> entry.getKey().startsWith(HASH))
                 .map(Map.Entry::getValue)
                 .collect(Collectors.toSet());

@@ -88,14 +88,22 @@ public final class ExtractedRows {
         return LinearExport.model(LinearTrainer.train(trainer, rows.rows(), seed), rows, recipe);
     }
 
-    /** Converts labels such as {@code SciTech} or {@code middle_east} to rows. Codes such as {@code 1} or {@code B} get none. */
     private static List<Example> labelRows(List<Example> examples, FeatureRecipe recipe) {
-        if (recipe.families().stream().noneMatch(FeatureFamily.Vectors.class::isInstance)
-                || examples.stream().anyMatch(row -> row.article().paragraphs().size() > 1)) {
+        boolean articles =
+                examples.stream().anyMatch(row -> row.article().paragraphs().size() > 1);
+        return articles ? List.of() : nameRows(labels(examples), recipe);
+    }
+
+    /**
+     * Converts labels such as {@code SciTech} or {@code middle_east} to rows, if the recipe has vectors. Codes such as
+     * {@code 1} or {@code B} get none.
+     */
+    static List<Example> nameRows(List<String> labels, FeatureRecipe recipe) {
+        if (recipe.families().stream().noneMatch(FeatureFamily.Vectors.class::isInstance)) {
             return List.of();
         }
         List<Example> rows = new ArrayList<>();
-        for (String label : labels(examples)) {
+        for (String label : labels) {
             String words = WORD_BREAK.matcher(label).replaceAll(" ").strip();
             if (words.length() > 1) {
                 rows.add(Example.ofText("label " + label, words, label, ""));

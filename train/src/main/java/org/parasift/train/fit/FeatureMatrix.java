@@ -78,6 +78,44 @@ record FeatureMatrix(
         return new FeatureMatrix(labels, label, group, start, column, values, keys, weight);
     }
 
+    /** Returns the same features with other labels. */
+    FeatureMatrix labelled(List<String> otherLabels, int[] otherLabel) {
+        return new FeatureMatrix(otherLabels, otherLabel, group, start, column, value, keys, weight);
+    }
+
+    /** Keeps at most {@code max} columns: those that occur in the most rows. Of equally frequent ones, all or none stay. */
+    FeatureMatrix mostFrequentColumns(int max) {
+        if (columns() <= max) {
+            return this;
+        }
+        int[] frequency = frequency();
+        int[] sorted = frequency.clone();
+        Arrays.sort(sorted);
+        int tooRare = sorted[columns() - max - 1];
+        int[] used = IntStream.range(0, columns())
+                .filter(c -> frequency[c] > tooRare)
+                .toArray();
+        int[] place = new int[columns()];
+        for (int c = 0; c < used.length; c++) {
+            place[used[c]] = c;
+        }
+        int[] ownStart = new int[size() + 1];
+        int[] ownColumn = new int[Arrays.stream(used).map(c -> frequency[c]).sum()];
+        float[] ownValue = new float[ownColumn.length];
+        int entries = 0;
+        for (int r = 0; r < size(); r++) {
+            for (int i = start[r]; i < start[r + 1]; i++) {
+                if (frequency[column[i]] > tooRare) {
+                    ownColumn[entries] = place[column[i]];
+                    ownValue[entries++] = value[i];
+                }
+            }
+            ownStart[r + 1] = entries;
+        }
+        long[] ownKeys = Arrays.stream(used).mapToLong(c -> keys[c]).toArray();
+        return new FeatureMatrix(labels, label, group, ownStart, ownColumn, ownValue, ownKeys, weight);
+    }
+
     /** Selects rows as if they had been extracted alone, with only their own labels and columns. */
     FeatureMatrix part(int[] chosen, List<String> ownLabels) {
         FeatureMatrix rows = subset(chosen);

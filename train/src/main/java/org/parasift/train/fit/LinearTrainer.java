@@ -1,6 +1,7 @@
 package org.parasift.train.fit;
 
 import java.util.SortedMap;
+import java.util.function.Function;
 import org.tribuo.Model;
 import org.tribuo.classification.Label;
 
@@ -21,7 +22,20 @@ final class LinearTrainer {
             Model<Label> model = configured.config().train(dataset);
             return new Trained(TribuoExport.linear(model, dataset, configured.config()), Provenances.of(model));
         }
-        SolverModel model = new SolverTrainer(spec, seed).train(dataset);
+        return solved(new SolverTrainer(spec, seed), dataset);
+    }
+
+    /** Returns a thread-safe function that trains on the features of some rows, with different labels in each call. */
+    static Function<FeatureMatrix, Trained> forLabellings(TrainerSpec spec, FeatureMatrix features, long seed) {
+        if (!(spec instanceof TrainerSpec.LibLinear)) {
+            return rows -> trained(spec, rows, seed);
+        }
+        SolverTrainer trainer = SolverTrainer.sharing(new SolverMatrix(features), spec, seed);
+        return rows -> solved(trainer, new MatrixDataset(rows));
+    }
+
+    private static Trained solved(SolverTrainer trainer, MatrixDataset dataset) {
+        SolverModel model = trainer.train(dataset);
         return new Trained(model.fit(), Provenances.of(model));
     }
 }

@@ -18,10 +18,15 @@ final class OneVsRest {
     private final long seed;
 
     OneVsRest(FeatureMatrix rows, TrainerSpec.LibLinear spec, long seed) {
+        this(rows, new SolverMatrix(rows), spec, seed);
+    }
+
+    /** Takes the features in packed form, which matrices that differ only in their labels can share. */
+    OneVsRest(FeatureMatrix rows, SolverMatrix packed, TrainerSpec.LibLinear spec, long seed) {
         this.rows = rows;
         this.spec = spec;
         this.seed = seed;
-        this.packed = new SolverMatrix(rows);
+        this.packed = packed;
     }
 
     /** The solutions, one for each problem. */

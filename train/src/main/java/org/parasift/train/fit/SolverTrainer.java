@@ -6,6 +6,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tribuo.Dataset;
 import org.tribuo.ImmutableFeatureMap;
 import org.tribuo.Trainer;
@@ -31,6 +32,9 @@ public final class SolverTrainer implements Trainer<Label> {
 
     private int invocations;
 
+    /** The packed features of every data set that this trainer will see, or null for an ordinary trainer. */
+    private @Nullable SolverMatrix sharedFeatures;
+
     /** Creates a trainer for logistic regression with the default settings. */
     public SolverTrainer() {}
 
@@ -39,6 +43,16 @@ public final class SolverTrainer implements Trainer<Label> {
         this.solver = solver.toString();
         this.seed = seed;
         postConfig();
+    }
+
+    /**
+     * Creates a trainer for many data sets that have the same features and different labels. An SVM then gives raw
+     * margins, because the caller calibrates all its models together.
+     */
+    static SolverTrainer sharing(SolverMatrix features, TrainerSpec solver, long seed) {
+        SolverTrainer trainer = new SolverTrainer(solver, seed);
+        trainer.sharedFeatures = features;
+        return trainer;
     }
 
     @Override
@@ -62,7 +76,7 @@ public final class SolverTrainer implements Trainer<Label> {
             trainer = getProvenance();
             invocations++;
         }
-        LinearFit fit = solve(TrainerSpec.parse(solver), MatrixDataset.matrixOf(examples), seed);
+        LinearFit fit = solve(TrainerSpec.parse(solver), MatrixDataset.matrixOf(examples));
         ModelProvenance provenance = new ModelProvenance(
                 SolverModel.class.getName(),
                 OffsetDateTime.now(ZoneOffset.UTC),
@@ -81,7 +95,7 @@ public final class SolverTrainer implements Trainer<Label> {
         return () -> features;
     }
 
-    private static LinearFit solve(TrainerSpec spec, FeatureMatrix rows, long seed) {
+    private LinearFit solve(TrainerSpec spec, FeatureMatrix rows) {
         if (spec instanceof TrainerSpec.Logistic logistic) {
             return LogisticTrainer.train(logistic, rows, seed);
         }
@@ -89,12 +103,14 @@ public final class SolverTrainer implements Trainer<Label> {
             return NaiveBayesTrainer.train(bayes, rows);
         }
         TrainerSpec.LibLinear problem = (TrainerSpec.LibLinear) spec;
-        return problem.loss() == TrainerSpec.LibLinear.Loss.SVM
-                ? new PlattScaledTrainer(problem, rows, seed).train()
-                : new OneVsRest(rows, problem, seed)
-                        .solve()
-                        .map(OneVsRest.Solved::fit)
-                        .orElseGet(() -> LibLinearTrainer.train(problem, rows, seed));
+        if (problem.loss() == TrainerSpec.LibLinear.Loss.SVM && sharedFeatures == null) {
+            return new PlattScaledTrainer(problem, rows, seed).train();
+        }
+        SolverMatrix packed = sharedFeatures == null ? new SolverMatrix(rows) : sharedFeatures;
+        return new OneVsRest(rows, packed, problem, seed)
+                .solve()
+                .map(OneVsRest.Solved::fit)
+                .orElseGet(() -> LibLinearTrainer.train(problem, rows, seed));
     }
 
     @Override

@@ -1,0 +1,145 @@
+package org.parasift.train.corpus;
+
+import static org.parasift.train.corpus.InputException.quote;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.parasift.train.io.Notices;
+
+/**
+ * Standalone texts with any number of labels each. A label cell is a list, such as {@code ["grain", "trade"]}, or labels
+ * with a separator, such as {@code grain;trade}. A blank cell or an empty list means that no label applies. Immutable.
+ */
+public final class MultiLabelCorpus {
+    /** The default separator of the labels in a cell. */
+    public static final String SEPARATOR = ";";
+
+    private final Corpus texts;
+    private final List<Example> rows;
+    private final List<List<String>> labelSets;
+    private final List<String> labels;
+
+    private MultiLabelCorpus(Corpus texts, List<List<String>> labelSets) {
+        this.texts = texts;
+        this.rows = texts.counted();
+        this.labelSets = labelSets;
+        this.labels =
+                labelSets.stream().flatMap(List::stream).distinct().sorted().toList();
+    }
+
+    /** Reads a file with the columns {@code text} and {@code label}, and the {@linkplain #SEPARATOR default separator}. */
+    public static MultiLabelCorpus read(Path path) throws IOException {
+        return read(path, CorpusOptions.of(CsvColumns.USUAL, false), SEPARATOR);
+    }
+
+    /** Reads a file in any format of {@link CorpusReader}. Throws {@link InputException} if the data is invalid. */
+    public static MultiLabelCorpus read(Path path, CorpusOptions options, String separator) throws IOException {
+        return of(CorpusReader.forLabelCells(options).fileOrFolder(path), separator);
+    }
+
+    /** Reads a stream to its end and closes it. Messages refer to it by {@code name}. */
+    public static MultiLabelCorpus read(InputStream file, String name, CorpusOptions options, String separator)
+            throws IOException {
+        return of(CorpusReader.forLabelCells(options).file(name, file), separator);
+    }
+
+    private static MultiLabelCorpus of(Corpus texts, String separator) {
+        if (separator.isEmpty()) {
+            throw new IllegalArgumentException("the label separator is empty");
+        }
+        if (!texts.plain()) {
+            throw texts.invalid(
+                    "paragraphs of articles", "one text per row, which --article-column \"\" selects in this file");
+        }
+        List<List<String>> written = texts.counted().stream()
+                .map(row -> List.copyOf(SeveralLabels.split(row.label(), separator)))
+                .toList();
+        MultiLabelCorpus corpus = new MultiLabelCorpus(texts, written);
+        corpus.checkCells();
+        return corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
+    }
+
+    /** Reports texts without a label, and labels that look like several with another separator. */
+    private void checkCells() {
+        Predicate<String> looksLikeSeveral = SeveralLabels.among(labels);
+        Set<String> suspect = labels.stream().filter(looksLikeSeveral).collect(Collectors.toSet());
+        boolean separatorOccurs = labelSets.stream().anyMatch(set -> set.size() > 1);
+        for (int i = 0; i < rows.size(); i++) {
+            Example row = rows.get(i);
+            if (labelSets.get(i).isEmpty()) {
+                texts.notices().add("no label, read as a text to which none applies", place(row));
+            }
+            if (Collections.disjoint(suspect, labelSets.get(i)) || SeveralLabels.isList(row.label())) {
+                continue;
+            }
+            if (!separatorOccurs) {
+                throw new InputException(
+                        texts.file(),
+                        row.line(),
+                        "labels with another separator, " + quote(row.label()),
+                        "a list or the separator that --label-separator names");
+            }
+            texts.notices().add("a label looks like several; see --label-separator", place(row));
+        }
+    }
+
+    /** Returns a copy with labels respelled to match {@code others} in case, spaces, hyphens and underscores. */
+    public MultiLabelCorpus spelledLike(Collection<String> others) {
+        return spelled(new LabelSpellings(others), new Notices());
+    }
+
+    private MultiLabelCorpus spelled(LabelSpellings spellings, Notices changes) {
+        List<List<String>> spelled = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            SortedSet<String> set = new TreeSet<>();
+            for (String label : labelSets.get(i)) {
+                String canonical = spellings.of(label);
+                if (!canonical.equals(label)) {
+                    changes.add("label " + quote(label) + ", read as " + quote(canonical), place(rows.get(i)));
+                }
+                set.add(canonical);
+            }
+            spelled.add(List.copyOf(set));
+        }
+        return new MultiLabelCorpus(texts, List.copyOf(spelled));
+    }
+
+    private String place(Example row) {
+        return texts.file() + ":" + row.line();
+    }
+
+    /** Returns the texts with their file name, hashes and notices. The label of each row is its cell as written. */
+    public Corpus texts() {
+        return texts;
+    }
+
+    /** Returns the number of texts that are trained on and scored. */
+    public int size() {
+        return rows.size();
+    }
+
+    /** Returns a text, in the order of {@link Corpus#counted()}. */
+    public String text(int index) {
+        return rows.get(index).text();
+    }
+
+    /** Returns the labels of a text, sorted. */
+    public List<String> labels(int index) {
+        return labelSets.get(index);
+    }
+
+    /** Returns the distinct labels of all texts, sorted. */
+    public List<String> labels() {
+        return labels;
+    }
+}

@@ -1,0 +1,127 @@
+package org.parasift.train.eval;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.train.corpus.MultiLabelCorpus;
+
+/**
+ * The precision, recall and F1 of multi-label predictions.
+ *
+ * @param texts the number of texts
+ * @param exactMatches the number of texts whose predicted labels are exactly their actual ones
+ * @param perLabel the counts of each label that is actual or predicted for some text
+ */
+public record MultiLabelScores(int texts, int exactMatches, SortedMap<String, Counts> perLabel) {
+    public MultiLabelScores {
+        perLabel = Collections.unmodifiableSortedMap(new TreeMap<>(perLabel));
+    }
+
+    /**
+     * The decisions for one label, or for all labels together. A metric whose denominator is 0 is 0.
+     *
+     * @param actual the number of times that the label applies
+     * @param predicted the number of times that it is predicted
+     * @param correct the number of times that it applies and is predicted
+     */
+    public record Counts(long actual, long predicted, long correct) {
+        private static final Counts ZERO = new Counts(0, 0, 0);
+
+        public double precision() {
+            return ratio(correct, predicted);
+        }
+
+        public double recall() {
+            return ratio(correct, actual);
+        }
+
+        public double f1() {
+            return ratio(2 * correct, actual + predicted);
+        }
+
+        private Counts plus(Counts other) {
+            return new Counts(actual + other.actual, predicted + other.predicted, correct + other.correct);
+        }
+
+        private ObjectNode writeTo(ObjectNode json) {
+            return json.put("precision", precision())
+                    .put("recall", recall())
+                    .put("f1", f1())
+                    .put("support", actual)
+                    .put("predicted", predicted);
+        }
+    }
+
+    /** Scores a classifier on labelled texts. Labels that it does not know count as missed. */
+    public static MultiLabelScores of(MultiLabelClassifier classifier, MultiLabelCorpus data) {
+        MultiLabelCorpus corpus = data.spelledLike(classifier.labels());
+        List<List<String>> actual =
+                IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList();
+        List<List<String>> predicted = IntStream.range(0, corpus.size())
+                .parallel()
+                .mapToObj(i -> classifier.predict(corpus.text(i)).labels())
+                .toList();
+        return of(actual, predicted);
+    }
+
+    /** Compares the distinct actual and predicted labels of each text. */
+    public static MultiLabelScores of(List<List<String>> actual, List<List<String>> predicted) {
+        if (actual.size() != predicted.size()) {
+            throw new IllegalArgumentException(actual.size() + " texts but " + predicted.size() + " predictions");
+        }
+        SortedMap<String, Counts> perLabel = new TreeMap<>();
+        int exactMatches = 0;
+        for (int text = 0; text < actual.size(); text++) {
+            Set<String> truth = Set.copyOf(actual.get(text));
+            Set<String> answer = Set.copyOf(predicted.get(text));
+            truth.forEach(label -> perLabel.merge(label, new Counts(1, 0, 0), Counts::plus));
+            answer.forEach(
+                    label -> perLabel.merge(label, new Counts(0, 1, truth.contains(label) ? 1 : 0), Counts::plus));
+            exactMatches += truth.equals(answer) ? 1 : 0;
+        }
+        return new MultiLabelScores(actual.size(), exactMatches, perLabel);
+    }
+
+    /** Returns the counts of all labels together, which give the micro-averaged metrics. */
+    public Counts micro() {
+        return perLabel.values().stream().reduce(Counts.ZERO, Counts::plus);
+    }
+
+    /** Returns the F1 of all decisions together, in which frequent labels count most. */
+    public double microF1() {
+        return micro().f1();
+    }
+
+    /** Returns the mean F1 of the labels, in which rare labels count as much as frequent ones. */
+    public double macroF1() {
+        return perLabel.values().stream().mapToDouble(Counts::f1).average().orElse(0);
+    }
+
+    /** Returns the fraction of texts whose predicted labels are exactly their actual ones. */
+    public double subsetAccuracy() {
+        return ratio(exactMatches, texts);
+    }
+
+    /** Returns all metrics as JSON. */
+    public ObjectNode toJson() {
+        ObjectNode json = JsonNodeFactory.instance.objectNode();
+        json.put("texts", texts)
+                .put("microF1", microF1())
+                .put("macroF1", macroF1())
+                .put("subsetAccuracy", subsetAccuracy());
+        micro().writeTo(json.putObject("micro"));
+        ObjectNode labels = json.putObject("perLabel");
+        perLabel.forEach((label, counts) -> counts.writeTo(labels.putObject(label)));
+        return json;
+    }
+
+    private static double ratio(long part, long whole) {
+        return whole == 0 ? 0 : (double) part / whole;
+    }
+}

@@ -1,0 +1,106 @@
+package org.parasift.train.corpus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class MultiLabelCorpusTest {
+    private static MultiLabelCorpus read(String name, String content, String separator) throws IOException {
+        return MultiLabelCorpus.read(
+                new ByteArrayInputStream(content.getBytes(StandardCharsets.UTF_8)),
+                name,
+                CorpusOptions.of(CsvColumns.USUAL, false),
+                separator);
+    }
+
+    private static List<List<String>> labelSets(MultiLabelCorpus corpus) {
+        return IntStream.range(0, corpus.size()).mapToObj(corpus::labels).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiterString = "=>", quoteCharacter = '`', textBlock = """
+            grain;trade                      => grain|trade
+            `trade ; grain;;trade;`          => grain|trade
+            Sci/Tech                         => Sci/Tech
+            food, drink;trade                => food, drink|trade
+            ["grain", "trade"]               => grain|trade
+            ['grain', 'trade']               => grain|trade
+            ['grain' 'trade']                => grain|trade
+            {grain,trade}                    => grain|trade
+            {grain}                          => grain
+            c("grain", "trade")              => grain|trade
+            [3, 12]                          => 12|3
+            ["a;b"]                          => a;b
+            ["caf\\u00e9", "say \\"no\\""]     => café|say "no"
+            ["women's sport", 'x']           => women's sport|x
+            __label__grain __label__trade    => grain|trade
+            """)
+    void readsACell(String cell, String expected) throws IOException {
+        MultiLabelCorpus corpus = read("t.csv", "text,label\nsome text,\"" + cell.replace("\"", "\"\"") + "\"\n", ";");
+        assertThat(String.join("|", corpus.labels(0))).isEqualTo(expected);
+    }
+
+    @Test
+    void aJsonListIsNotSplitFurtherAndOnlyNullIsMissing() throws IOException {
+        MultiLabelCorpus corpus = read("t.jsonl", """
+                {"text": "one", "label": ["a;b"]}
+                {"text": "two", "label": []}
+                {"text": "three", "label": null}
+                {"text": "four", "labels": ["NA", "x\\\\y"]}
+                {"text": "five", "label": "c;d"}
+                {"text": "six", "label": ["NA"]}
+                """, ";");
+        assertThat(labelSets(corpus))
+                .containsExactly(List.of("a;b"), List.of(), List.of("NA", "x\\y"), List.of("c", "d"), List.of("NA"));
+        assertThat(corpus.texts().notices().skipped()).containsExactly(Map.entry("no label", 1L));
+    }
+
+    @Test
+    void aBlankCellHasNoLabelAndIsReported() throws IOException {
+        MultiLabelCorpus corpus = read("t.csv", "text,label\none,a;b\ntwo,\nthree,NaN\n", ";");
+        assertThat(labelSets(corpus)).containsExactly(List.of("a", "b"), List.of());
+        assertThat(corpus.texts().notices().lines())
+                .anyMatch(line -> line.startsWith("t.csv:3: no label"))
+                .anyMatch(line -> line.startsWith("t.csv:4: ") && line.contains("--na-is-label"));
+    }
+
+    @Test
+    void readsFastTextFiles() throws IOException {
+        MultiLabelCorpus corpus = read("t.txt", "__label__a __label__b one\n__label__b two\n", ";");
+        assertThat(labelSets(corpus)).containsExactly(List.of("a", "b"), List.of("b"));
+    }
+
+    @Test
+    void spellingsAreMergedLabelByLabel() throws IOException {
+        MultiLabelCorpus corpus =
+                read("t.csv", "text,label\none,money-fx;Trade\ntwo,trade\nthree,Money FX;trade;money-fx\n", ";");
+        assertThat(corpus.labels()).containsExactly("money-fx", "trade");
+        assertThat(corpus.labels(2)).containsExactly("money-fx", "trade");
+        assertThat(corpus.texts().notices().lines()).contains("t.csv:2: label 'Trade', read as 'trade'");
+    }
+
+    @Test
+    void anotherSeparatorMustBeNamed() throws IOException {
+        String table = "text,label\none,a\ntwo,a|b\nthree,b\n";
+        assertThatThrownBy(() -> read("t.csv", table, ";"))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("t.csv:3", "'a|b'", "--label-separator");
+        assertThat(read("t.csv", table, "|").labels()).containsExactly("a", "b");
+    }
+
+    @Test
+    void paragraphsOfArticlesAreRefused() {
+        assertThatThrownBy(() -> read("t.csv", "article,paragraph,text,label\nx,0,one,a;b\nx,1,two,a\n", ";"))
+                .isInstanceOf(InputException.class)
+                .hasMessageContaining("--article-column");
+    }
+}
