@@ -1,5 +1,6 @@
 package org.parasift.cli.command;
 
+import java.util.Map;
 import org.parasift.classify.Model;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.TrainRun;
@@ -30,7 +31,12 @@ public class ArticleOptions extends ReadingOptions {
 
     /** Reads table and JSON texts in the same way as the model's training texts. */
     public void readFor(Model model) {
-        wholeRecords = model.manifest().containsKey(TrainRun.SEVERAL_LINES);
+        readFor(model.manifest());
+    }
+
+    /** Reads table and JSON texts in the same way as the training texts that a manifest describes. */
+    public void readFor(Map<String, String> manifest) {
+        wholeRecords = manifest.containsKey(TrainRun.SEVERAL_LINES);
     }
 
     @Override

@@ -1,16 +1,23 @@
 package org.parasift.cli.command;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.internal.multilabel.MultiLabelModel;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.adapt.Adaptation;
@@ -48,6 +55,9 @@ public final class ModelOption {
             description = "Keep plain text in other languages whole instead of cleaning it.")
     private boolean keepOtherLanguages;
 
+    /** The bytes of a model from a pipe, once they have been read to find its kind. */
+    private byte @Nullable [] piped;
+
     /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
 
@@ -70,6 +80,39 @@ public final class ModelOption {
     /** Reads the model and applies the topic options. */
     public Model read(Console console) throws IOException {
         return read(console, ModelFile::read);
+    }
+
+    /** Reads the model if it is a multi-label model. Otherwise the result is empty, and {@link #read} reads it. */
+    public Optional<MultiLabelClassifier> readMultiLabel(Console console) throws IOException {
+        if (model == null || isBuiltIn() || !MultiLabelModel.startsLikeOne(head(console, model))) {
+            return Optional.empty();
+        }
+        if (topicThreshold != null) {
+            throw new NoModelException(shown() + ": --topic-threshold does not apply to a multi-label model");
+        }
+        return Optional.of(
+                piped == null
+                        ? MultiLabelClassifier.load(model)
+                        : MultiLabelClassifier.read(new ByteArrayInputStream(piped)));
+    }
+
+    /** Returns at least the first bytes of a model, or none if it cannot be read, which {@link #read} then reports. */
+    private byte[] head(Console console, Path file) throws IOException {
+        if (OptionValues.isDash(file)) {
+            piped = console.in().readAllBytes();
+            return piped;
+        }
+        try (InputStream in = new FileInputStream(file.toFile())) {
+            if (Files.isRegularFile(file)) {
+                return in.readNBytes(MultiLabelModel.HEAD_LENGTH);
+            }
+            ByteArrayOutputStream all = new ByteArrayOutputStream();
+            in.transferTo(all);
+            piped = all.toByteArray();
+            return piped;
+        } catch (IOException e) {
+            return new byte[0];
+        }
     }
 
     /** Opens a model file. */
@@ -109,6 +152,9 @@ public final class ModelOption {
         if (model == null || isBuiltIn()) {
             return ParagraphClassifier.builtIn().model();
         }
+        if (piped != null) {
+            return ModelFile.read(new ByteArrayInputStream(piped));
+        }
         try {
             return OptionValues.isDash(model) ? ModelFile.read(console.in()) : loader.load(model);
         } catch (NoSuchFileException | FileNotFoundException e) {
@@ -146,10 +192,18 @@ public final class ModelOption {
 
     /** Returns a short string that identifies a model. */
     public static String fingerprint(Model model) {
-        CRC32C sum = new CRC32C();
-        String text = model.manifest() + " " + model.policy() + " " + model.calibration()
+        return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
                 + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.otherLanguages().isPresent() ? " languages" : "");
+                + (model.otherLanguages().isPresent() ? " languages" : ""));
+    }
+
+    /** Returns a short string that identifies a multi-label model. */
+    public static String fingerprint(MultiLabelClassifier model) {
+        return checksum(model.manifest() + " " + model.threshold());
+    }
+
+    private static String checksum(String text) {
+        CRC32C sum = new CRC32C();
         sum.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(sum.getValue());
     }

@@ -69,6 +69,17 @@ public final class OptionValues {
         }
     }
 
+    /** The text between the labels of one cell. */
+    public static final class Separator implements ITypeConverter<String> {
+        @Override
+        public String convert(String value) {
+            if (value.isEmpty()) {
+                throw new TypeConversionException("an empty separator (expected text such as ';' or '|')");
+            }
+            return value;
+        }
+    }
+
     /** A charset name that browsers know, converted to Java's name. */
     public static final class CharacterSet implements ITypeConverter<String> {
         @Override

@@ -8,6 +8,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.cleaning.ClassifyCommand;
 import org.parasift.cli.command.cleaning.CleanCommand;
 import org.parasift.cli.command.cleaning.ExplainCommand;
+import org.parasift.cli.command.cleaning.PredictCommand;
 import org.parasift.cli.command.cleaning.RestoreCommand;
 import org.parasift.cli.command.evaluation.CompareCommand;
 import org.parasift.cli.command.evaluation.EvaluateCommand;
@@ -28,9 +29,10 @@ import org.parasift.cli.output.Console;
 /** Lists and creates the commands. */
 public final class Verbs {
     /** All commands, in the order of the help. */
-    public static final List<String> NAMES = List.of(("clean classify explain restore train evaluate compare tune"
-                    + " label agree adapt train-topic train-markup inspect spark bench help completion man")
-            .split(" ", -1));
+    public static final List<String> NAMES =
+            List.of(("clean classify predict explain restore train evaluate compare tune"
+                            + " label agree adapt train-topic train-markup inspect spark bench help completion man")
+                    .split(" ", -1));
 
     /** Commands that describe other commands. */
     private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "man");
@@ -86,6 +88,7 @@ public final class Verbs {
             case "tune" -> new TuneCommand().on(console);
             case "compare" -> new CompareCommand().on(console);
             case "classify" -> new ClassifyCommand().on(console);
+            case "predict" -> new PredictCommand().on(console);
             case "clean" -> new CleanCommand().on(console);
             case "restore" -> new RestoreCommand().on(console);
             case "explain" -> new ExplainCommand().on(console);

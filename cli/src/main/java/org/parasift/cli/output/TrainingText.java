@@ -113,9 +113,23 @@ public final class TrainingText {
         if (toFile) {
             text.append("          " + near(result.manifestFile()) + "\n");
             text.append("          " + near(result.metricsFile()) + "\n");
-            text.append("use it    with -m " + near(result.modelFile()) + "\n");
+            text.append(nextCommand(commandFor(result), result.modelFile()));
         }
         return text.toString();
+    }
+
+    /** A model of single texts labels rows. One of articles labels paragraphs, and removes those labelled spam. */
+    private static String commandFor(TrainRun.Result result) {
+        if (result.corpus().plain()) {
+            return "predict";
+        }
+        return result.model().labels().contains(result.model().policy().dropLabel()) ? "clean" : "classify";
+    }
+
+    /** Returns the line that suggests how to use a model. */
+    static String nextCommand(String command, Path model) {
+        return "use it    parasift " + command + " FILE -m "
+                + ShellWords.line(List.of(near(model).toString())) + "\n";
     }
 
     private static String size(Model model) {

@@ -2,14 +2,23 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
+import org.parasift.io.internal.write.Rescue;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -17,6 +26,8 @@ import picocli.CommandLine.Option;
 @Command(name = "classify", header = "Writes a prediction for every paragraph.", footer = """
 
                 CSV output has one row per paragraph: article, index, start, end, label, probability, decision, text. JSONL output has one line per record: the input fields, plus 'parasift' with id, status, paragraphs and the metadata that a web page declares. start and end are UTF-16 offsets into the text, with end exclusive; probability is that of the label. An unreadable record is reported with the decision or label ERROR, or the status error.
+
+                For one prediction per row instead of one per paragraph, use 'predict'.
 
                 Examples:
                   parasift classify article.txt
@@ -37,11 +48,18 @@ public final class ClassifyCommand extends ArticleCommand {
             description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
     private boolean csvSafe;
 
+    private final SplitRows splitRows = new SplitRows();
+
     @Override
     protected void run() throws IOException {
         check(!resume || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
         input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
+        Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        if (multiLabel.isPresent()) {
+            classifyMultiLabel(multiLabel.get());
+            return;
+        }
         load();
         write(List.of(), () -> "classify " + to + (csvSafe ? " safe " : " ") + settings(), this::classify);
     }
@@ -59,11 +77,51 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         DocumentRun run = newRun(files, files == null);
         JsonArray array = new JsonArray(to == PredictionFormat.JSON, files != null && files.isContinued(0));
-        exitCode = run.run(document -> record(records, document), (document, record) -> out.write(array.next(record)));
+        exitCode = run.run(document -> record(records, document), (document, record) -> {
+            splitRows.add(document);
+            out.write(array.next(record));
+        });
         out.write(array.end());
         out.flush();
         run.sum();
         outcomes.tellLanguages(console);
+        splitRows.warn(console, classifier.model().labels());
+    }
+
+    /** Writes the labels of each paragraph. The other formats have room for only one label and its decision. */
+    private void classifyMultiLabel(MultiLabelClassifier multiLabel) throws IOException {
+        check(
+                to == PredictionFormat.LABELS,
+                model.shown() + " is a multi-label model; use 'parasift predict' or add --to labels");
+        check(!hasRules(), "phrase rules and topic exemptions do not apply to a multi-label model");
+        input.readFor(multiLabel.manifest());
+        Supplier<String> settings = () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel);
+        write(List.of(), settings, files -> {
+            RecordOutput out = files == null ? console.out() : files.out(0);
+            DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
+            exitCode = run.run(document -> labelLines(multiLabel, document), (document, lines) -> {
+                splitRows.add(document);
+                out.write(lines);
+            });
+            out.flush();
+            run.sum();
+            splitRows.warn(console, multiLabel.labels());
+        });
+    }
+
+    private static String labelLines(MultiLabelClassifier multiLabel, Document document) {
+        if (!(document instanceof Document.Text text)) {
+            return PredictionRecords.ERROR + "\n";
+        }
+        return text.article().paragraphs().stream()
+                .map(paragraph -> multiLabel.predict(text.article().text(paragraph)))
+                .map(prediction -> PredictedRows.line(prediction.labels(), MultiLabelCorpus.SEPARATOR))
+                .collect(Collectors.joining());
+    }
+
+    private boolean hasRules() {
+        return Stream.of("--keep", "--drop", "--keep-file", "--drop-file", "--keep-ids", "--keep-articles-with")
+                .anyMatch(spec.commandLine().getParseResult()::hasMatchedOption);
     }
 
     private String record(PredictionRecords records, Document document) {

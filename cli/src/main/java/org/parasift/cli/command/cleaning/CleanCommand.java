@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
@@ -23,7 +22,6 @@ import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
-import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.CleanedRecords;
@@ -57,8 +55,6 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 public final class CleanCommand extends ArticleCommand {
-    private static final Set<Format> FIXED_COLUMNS =
-            Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
     private static final PredictionRecords PREDICTIONS =
             new PredictionRecords(PredictionFormat.JSONL, false, false, false);
 
@@ -187,7 +183,7 @@ public final class CleanCommand extends ArticleCommand {
             cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
-                            + "); use classify to write the labels, or --drop to remove phrases";
+                            + "); use predict or classify to write the labels, or --drop to remove phrases";
             if (classifyField == null) {
                 throw new NoModelException(cannotClean);
             }
@@ -281,28 +277,14 @@ public final class CleanCommand extends ArticleCommand {
         run.sum();
     }
 
-    /** Reads files once in advance if later records may have more columns than the first. A pipe cannot be read twice. */
     private void scanColumns(CleanedRecords records) throws IOException {
-        List<String> names = input.names();
-        boolean table = records.isSequential() || (rejects != null && rejects.mayBeTable());
-        Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
-        if (!table || names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {
-            return;
-        }
-        boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
-        try (Documents documents = input.open(console)) {
-            while (documents.hasNext()) {
-                Document document = documents.next();
-                if (oneFile
-                        && document instanceof Document.Text text
-                        && FIXED_COLUMNS.contains(text.origin().format())) {
-                    return;
-                }
+        if (records.isSequential() || (rejects != null && rejects.mayBeTable())) {
+            ColumnScan.run(console, input, document -> {
                 records.expect(document);
                 if (rejects != null && document instanceof Document.Text text) {
                     rejects.expect(text);
                 }
-            }
+            });
         }
     }
 

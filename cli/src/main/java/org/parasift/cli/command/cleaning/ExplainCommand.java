@@ -14,6 +14,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
@@ -36,7 +37,6 @@ import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.report.Context;
-import org.parasift.train.report.Wording;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -79,6 +79,12 @@ public final class ExplainCommand extends BaseCommand {
             description = "Number of contributions to list (default: 12).")
     private int reasons = 12;
 
+    @Option(
+            names = "--label",
+            paramLabel = "LABEL",
+            description = "For a multi-label model, explain this label (default: the predicted ones). Repeatable.")
+    private List<String> labels = new ArrayList<>();
+
     @Mixin
     private final SingleOutputOption output = new SingleOutputOption();
 
@@ -92,19 +98,38 @@ public final class ExplainCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        Function<Document.Text, String> explainer =
+                multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
+        output.write(
+                console, ids.isEmpty() ? out -> explainAll(explainer, out) : out -> explainSelected(explainer, out));
+    }
+
+    private Function<Document.Text, String> paragraphExplainer() throws IOException {
+        check(labels.isEmpty(), "--label requires a model from train --multi-label");
         Model read = model.read(console);
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
-        output.write(
-                console, ids.isEmpty() ? out -> explainAll(classifier, out) : out -> explainSelected(classifier, out));
+        return text -> explained(text, classifier);
     }
 
-    private void explainAll(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+    private Function<Document.Text, String> labelExplainer(MultiLabelClassifier classifier) {
+        check(paragraph == null, "--paragraph does not apply to a multi-label model, which reads whole texts");
+        for (String label : labels) {
+            check(
+                    classifier.labels().contains(label),
+                    model.shown() + " has no label " + InputException.quote(label)
+                            + " ('parasift inspect' lists them)");
+        }
+        input.readWholeRecords();
+        return new LabelExplanations(classifier, labels, new ContributionList(reasons))::of;
+    }
 
-        Function<Document, String> explain = document -> document instanceof Document.Text text
-                ? explained(text, classifier)
-                : document.id() + ": not explained\n\n";
+    private void explainAll(Function<Document.Text, String> explainer, RecordOutput out) throws IOException {
+
+        Function<Document, String> explain = document ->
+                document instanceof Document.Text text ? explainer.apply(text) : document.id() + ": not explained\n\n";
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile());
         exitCode = run.run(explain, (document, text) -> out.write(text));
         if (run.records() > MANY_RECORDS) {
@@ -113,7 +138,7 @@ public final class ExplainCommand extends BaseCommand {
     }
 
     /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
-    private void explainSelected(ParagraphClassifier classifier, RecordOutput out) throws IOException {
+    private void explainSelected(Function<Document.Text, String> explainer, RecordOutput out) throws IOException {
         Set<String> wanted = ids.stream().map(ExplainCommand::normalize).collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(wanted);
         String example = "";
@@ -127,7 +152,7 @@ public final class ExplainCommand extends BaseCommand {
                 }
                 missing.remove(id);
                 if (document instanceof Document.Text text) {
-                    out.write(explained(text, classifier));
+                    out.write(explainer.apply(text));
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());
                     exitCode = ExitCode.BAD_INPUT;
@@ -189,7 +214,7 @@ public final class ExplainCommand extends BaseCommand {
                         : "; the topic filter is disabled")
                 + "\n");
         List<Reason> words = classifier.explainTopic(document.article());
-        contributions(text, words, sum(words), filter.name());
+        new ContributionList(reasons).append(text, words, ContributionList.sum(words), filter.name());
     }
 
     private static String describe(Verdict verdict, DecisionPolicy policy) {
@@ -209,26 +234,7 @@ public final class ExplainCommand extends BaseCommand {
         boolean both = why.output() == 0 && read.secondTrees().isPresent();
         boolean several = read.link() == Link.EITHER && why.output() < TAKEN_FOR.size() && !both;
         String takenFor = several ? ", as " + TAKEN_FOR.get(why.output()) : "";
-        contributions(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
-    }
-
-    /** Lists the first of the sorted contributions, the sum of the others, and the score. */
-    private void contributions(StringBuilder text, List<Reason> sorted, double score, String label) {
-        int shown = Math.min(reasons, sorted.size());
-        for (Reason reason : sorted.subList(0, shown)) {
-            String words = Wording.of(reason);
-            String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
-            text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
-        }
-        if (shown < sorted.size()) {
-            double rest = sum(sorted.subList(shown, sorted.size()));
-            text.append(
-                    Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
-        }
-        text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
-    }
-
-    private static double sum(List<Reason> contributions) {
-        return contributions.stream().mapToDouble(Reason::contribution).sum();
+        new ContributionList(reasons)
+                .append(text, why.strongest(why.reasons().size()), why.score(), why.label() + takenFor);
     }
 }

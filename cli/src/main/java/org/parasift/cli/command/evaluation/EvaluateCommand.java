@@ -2,24 +2,35 @@ package org.parasift.cli.command.evaluation;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
+import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.Report;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Scores a model on labelled data. */
@@ -27,7 +38,8 @@ import picocli.CommandLine.Parameters;
         name = "evaluate",
         header = "Scores a model on labelled data.",
         description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines. Articles"
-                + " that the model was trained on are excluded.",
+                + " that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
+                + " the scores of each label.",
         footer = """
 
                 Examples:
@@ -49,9 +61,22 @@ public final class EvaluateCommand extends BaseCommand {
     @Mixin
     private final DataOptions columns = new DataOptions();
 
+    @Option(
+            names = "--label-separator",
+            paramLabel = "TEXT",
+            converter = OptionValues.Separator.class,
+            description = "Separates the labels in a cell, for a multi-label model (default: ;).")
+    private @Nullable String separator;
+
     @Override
     protected void run() throws IOException {
         check(!(json.instead() && report.instead()), "--json - and --report - cannot both write to standard output");
+        Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
+        if (multiLabel.isPresent()) {
+            evaluate(multiLabel.get());
+            return;
+        }
+        check(separator == null, "--label-separator requires a model from train --multi-label");
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         Corpus corpus =
                 columns.read(console, data).spelledLike(classifier.model().labels());
@@ -66,6 +91,30 @@ public final class EvaluateCommand extends BaseCommand {
         if (report.isWanted()) {
             report.write(console, page(classifier.model(), corpus, result).html());
         }
+    }
+
+    private void evaluate(MultiLabelClassifier classifier) throws IOException {
+        check(!report.isWanted(), "--report does not support multi-label models; use --json");
+        MultiLabelCorpus corpus = columns.readMultiLabel(
+                        console,
+                        Objects.requireNonNull(data),
+                        Objects.requireNonNullElse(separator, MultiLabelCorpus.SEPARATOR))
+                .spelledLike(classifier.labels());
+        if (!TrainedOn.files(classifier.manifest(), corpus.texts()).isEmpty()) {
+            console.complain(corpus.texts().name()
+                    + ": the model was trained on this file, so the scores are optimistically biased");
+        }
+        List<String> unknown = new ArrayList<>(corpus.labels());
+        unknown.removeAll(Set.copyOf(classifier.labels()));
+        if (!unknown.isEmpty()) {
+            console.complain(corpus.texts().name() + ": " + Figures.count(unknown.size(), "label")
+                    + " that the model does not know, such as " + InputException.quote(unknown.get(0))
+                    + ", counted as missed");
+        }
+        MultiLabelScores scores = MultiLabelScores.of(classifier, corpus);
+        String text = corpus.texts().name() + ": " + Figures.count(scores.texts(), "text") + " scored\n\n"
+                + MultiLabelText.scores(scores, Integer.MAX_VALUE);
+        json.write(console, text, scores::toJson);
     }
 
     private Report page(Model scored, Corpus corpus, Evaluation.Judged result) {

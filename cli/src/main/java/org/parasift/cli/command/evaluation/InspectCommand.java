@@ -5,17 +5,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
+import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.Trees;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.MultiLabelText;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.train.io.JsonWriter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,10 +51,47 @@ public final class InspectCommand extends BaseCommand {
             description = "Number of features to list (default: 10).")
     private int features = 10;
 
+    @Option(names = "--json", description = "Print the labels, recipe and manifest as JSON.")
+    private boolean json;
+
     @Override
     protected void run() throws IOException {
         ModelOption option = new ModelOption(file);
-        Model model = option.read(console);
+        Optional<MultiLabelClassifier> multiLabel = option.readMultiLabel(console);
+        if (multiLabel.isPresent()) {
+            describe(option, multiLabel.get());
+        } else {
+            describe(option, option.read(console));
+        }
+    }
+
+    private void describe(ModelOption option, MultiLabelClassifier model) throws IOException {
+        if (json) {
+            writeJson(model.labels(), true, model.recipe(), model.manifest());
+            return;
+        }
+        console.out()
+                .write("file         " + option.shown() + ", a multi-label model"
+                        + "\nlabels       " + String.join(", ", model.labels())
+                        + "\ndecisions    " + MultiLabelText.rule(model) + "\n"
+                        + provenance(model.recipe(), model.manifest()));
+    }
+
+    private void writeJson(List<String> labels, boolean multiLabel, FeatureRecipe recipe, Map<String, String> manifest)
+            throws IOException {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("labels", labels);
+        fields.put("multiLabel", multiLabel);
+        fields.put("recipe", recipe.toString());
+        fields.put("manifest", manifest);
+        console.out().write(JsonWriter.indented(fields));
+    }
+
+    private void describe(ModelOption option, Model model) throws IOException {
+        if (json) {
+            writeJson(model.labels(), false, model.recipe(), model.manifest());
+            return;
+        }
         String size = model.trees()
                 .map(trees -> trees.columns().size() + " columns under " + Figures.count(trees.size(), "tree"))
                 .orElseGet(() -> Integer.toString(model.size()));
@@ -74,16 +117,22 @@ public final class InspectCommand extends BaseCommand {
                 .ifPresent(topic -> text.append("topic        P(on-topic): drop below "
                         + Figures.score(topic.threshold()) + ", review below " + Figures.score(topic.review())
                         + (model.judgesSubject() ? "\n" : "; filter disabled\n")));
-        text.append("\nrecipe\n").append(model.recipe().toString().indent(2));
+        text.append(provenance(model.recipe(), model.manifest()));
+        strongest(text, model);
+        console.out().write(text);
+    }
+
+    private static String provenance(FeatureRecipe recipe, Map<String, String> manifest) {
+        StringBuilder text = new StringBuilder();
+        text.append("\nrecipe\n").append(recipe.toString().indent(2));
         text.append("\nmanifest\n");
-        model.manifest().forEach((key, value) -> {
+        manifest.forEach((key, value) -> {
             if (!key.equals("recipe")) {
                 long lines = value.strip().lines().count();
                 text.append("  " + key + " = " + (lines > 1 ? lines + " lines" : value.strip()) + "\n");
             }
         });
-        strongest(text, model);
-        console.out().write(text);
+        return text.toString();
     }
 
     private static String calibration(Calibration calibration) {

@@ -16,6 +16,7 @@ import org.parasift.train.corpus.CorpusOptions;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Option;
 
 /** Options shared by the commands that read labelled data. */
@@ -59,13 +60,30 @@ public final class DataOptions extends ReadingOptions {
 
     /** Reads a file, a folder, or standard input. */
     public Corpus read(Console console, @Nullable Path data) throws IOException {
-        Objects.requireNonNull(data, "picocli requires the parameter");
+        CorpusOptions options = options(Objects.requireNonNull(data, "picocli requires the parameter"));
+        Corpus corpus = OptionValues.isDash(data)
+                ? CorpusReader.read(console.in(), "standard input", options)
+                : CorpusReader.read(data, options);
+        report(console, corpus);
+        return corpus;
+    }
+
+    /** Reads texts with any number of labels each from a file or standard input. */
+    public MultiLabelCorpus readMultiLabel(Console console, Path data, String separator) throws IOException {
+        MultiLabelCorpus corpus = OptionValues.isDash(data)
+                ? MultiLabelCorpus.read(console.in(), "standard input", options(data), separator)
+                : MultiLabelCorpus.read(data, options(data), separator);
+        report(console, corpus.texts());
+        return corpus;
+    }
+
+    private CorpusOptions options(Path data) {
         Optional<Format> format = from();
         if (format.isPresent() && !LABELLED.contains(format.get())) {
             String expected = "csv, tsv, jsonl, xlsx or parquet; omit --from for fastText";
             throw new InputException(data.toString(), 0, "--from " + format.get(), expected);
         }
-        CorpusOptions options = new CorpusOptions(
+        return new CorpusOptions(
                 columns(),
                 encoding(),
                 lenient(),
@@ -74,12 +92,11 @@ public final class DataOptions extends ReadingOptions {
                 naIsLabel,
                 largestRecord,
                 HtmlText::ofValue);
-        Corpus corpus = OptionValues.isDash(data)
-                ? CorpusReader.read(console.in(), "standard input", options)
-                : CorpusReader.read(data, options);
+    }
+
+    private static void report(Console console, Corpus corpus) {
         console.counts().add(corpus.counted().size()); // unlabelled context rows count as skipped
         console.tell(corpus.notices(), corpus.replaced());
         corpus.suggestionWarning().ifPresent(warning -> console.complain(corpus.name() + ": " + warning));
-        return corpus;
     }
 }

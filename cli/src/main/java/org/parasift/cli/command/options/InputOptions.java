@@ -40,9 +40,19 @@ public final class InputOptions extends ArticleOptions {
     /** Whether the output format can pass a row without text through. */
     public boolean emptyRows;
 
+    private boolean onePerRecord;
+
+    /** Reads every record as one text of one paragraph, even if it is blank or belongs to an article. */
+    public void readWholeRecords() {
+        onePerRecord = true;
+        emptyRows = true;
+    }
+
     @Override
     public ReadOptions readOptions() {
-        return super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
+        ReadOptions options =
+                super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
+        return onePerRecord ? options.withWhole(true).withArticle("") : options;
     }
 
     /** Returns the number of threads, at least 1. */

@@ -12,10 +12,11 @@ import org.parasift.features.FeatureRecipe;
 import org.parasift.features.VectorTable;
 import org.parasift.train.Choice;
 import org.parasift.train.DefaultSettings;
+import org.parasift.train.MultiLabelRun;
 import org.parasift.train.Recipes;
-import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.fit.TrainerConfig;
 import org.parasift.train.fit.TrainerSpec;
 import picocli.CommandLine.ITypeConverter;
@@ -56,10 +57,23 @@ final class CandidateOptions {
         if (isDefault()) {
             return DefaultSettings.candidates(corpus, vectors);
         }
-        String usual = corpus.plain() ? "texts" : "articles";
+        return resolved(TrainerSpec.USUAL, corpus.plain() ? "texts" : "articles", vectors);
+    }
+
+    /** Returns the settings to compare on multi-label data. */
+    List<Choice.Candidate> all(MultiLabelCorpus corpus, Optional<VectorTable> vectors) {
+        if (isDefault() && vectors.isEmpty()) {
+            return MultiLabelRun.defaultCandidates(corpus);
+        }
+        return resolved(MultiLabelRun.TRAINER, "words", vectors);
+    }
+
+    /** Returns the named settings, completed with a default trainer, a default recipe and any vectors. */
+    private List<Choice.Candidate> resolved(TrainerSpec usualTrainer, String usual, Optional<VectorTable> vectors) {
         List<Choice.Candidate> all = new ArrayList<>();
-        for (Choice.Candidate candidate : all()) {
-            FeatureRecipe recipe = candidate.recipe().orElseGet(() -> TrainRun.usualRecipe(corpus.plain()));
+        for (Choice.Candidate candidate : named(usualTrainer)) {
+            FeatureRecipe recipe =
+                    candidate.recipe().orElseGet(() -> Recipes.named(usual).orElseThrow());
             String name = candidate.recipe().isPresent() ? candidate.name() : usual;
             boolean named = Recipes.named(name).isPresent();
             if (vectors.isPresent() || (named && name.endsWith(Recipes.WITH_VECTORS))) {
@@ -79,10 +93,14 @@ final class CandidateOptions {
 
     /** Returns every combination of a named trainer and a named recipe. */
     List<Choice.Candidate> all() {
+        return named(TrainerSpec.USUAL);
+    }
+
+    private List<Choice.Candidate> named(TrainerSpec usualTrainer) {
         List<TrainerSpec> named = Stream.concat(
                         trainers.stream().flatMap(some -> some.all().stream()), configured.stream())
                 .toList();
-        List<TrainerSpec> specs = named.isEmpty() ? List.of(TrainerSpec.USUAL) : named;
+        List<TrainerSpec> specs = named.isEmpty() ? List.of(usualTrainer) : named;
         return (recipes.isEmpty() ? List.of(new NamedRecipe("", Optional.empty())) : recipes)
                 .stream()
                         .flatMap(recipe -> specs.stream()

@@ -1,10 +1,10 @@
 package org.parasift.cli.command.training;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
@@ -20,7 +20,9 @@ import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.fit.BinaryRelevance;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.Findings;
@@ -46,6 +48,7 @@ import picocli.CommandLine.Parameters;
                   parasift train topics.csv --label-column topic --trainer 'liblinear(cost=0.5)' -o topics.psm
                   parasift train articles.csv --trainer 'liblinear(loss=logistic|svm,cost=0.3|1|3)' --trainer logistic
                   parasift train topics.csv --label-column topic --compact -o small.psm
+                  parasift train tags.csv --multi-label -o tags.psm
                   parasift train --preset news articles.csv --unlabelled crawl/ -o mine.psm
                   parasift train --shipped DIR -o news.psm""")
 public final class TrainCommand extends BaseCommand {
@@ -75,6 +78,9 @@ public final class TrainCommand extends BaseCommand {
 
     @Option(names = "--from-scratch", description = "Train a small linear model instead of fine-tuning the -m model.")
     private boolean fromScratch;
+
+    @Mixin
+    private final MultiLabelTraining multiLabel = new MultiLabelTraining();
 
     @Option(
             names = "--held-out",
@@ -155,6 +161,11 @@ public final class TrainCommand extends BaseCommand {
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
         check(output == null || modelOut || !AtomicFile.isDevice(output), "-o " + output + " is not a file");
+        if (multiLabel.isSelected()) {
+            trainMultiLabel();
+            return;
+        }
+        check(given(List.of("--label-separator")).isEmpty(), "--label-separator requires --multi-label");
         Optional<String> tuning = given(BASE_OPTIONS);
         Optional<String> scratch = scratchOption();
         check(
@@ -192,6 +203,18 @@ public final class TrainCommand extends BaseCommand {
         }
     }
 
+    private void trainMultiLabel() throws IOException {
+        check(data != null, "--multi-label requires DATA");
+        Optional<String> conflict = given(MultiLabelTraining.CONFLICTS);
+        check(conflict.isEmpty(), conflict.orElse("") + " cannot be combined with --multi-label");
+        check(
+                candidates.all().stream().allMatch(candidate -> BinaryRelevance.supports(candidate.trainer())),
+                "--multi-label requires a linear trainer");
+        MultiLabelCorpus corpus = columns.readMultiLabel(console, Objects.requireNonNull(data), multiLabel.separator());
+        MultiLabelTraining.run(
+                console, corpus, candidates.all(corpus, vectors.read(console)), seed, output("parasift.psm"));
+    }
+
     private void trainTribuo(Path from, Path to) throws IOException {
         String conflict = "a model saved in Tribuo's format does not support ";
         check(candidates.all().size() == 1, conflict + "comparing several trainers or recipes in one run");
@@ -208,14 +231,8 @@ public final class TrainCommand extends BaseCommand {
     }
 
     private void trainToStandardOutput(Path from) throws IOException {
-        Path folder = Files.createTempDirectory("parasift");
-        try {
-            Model model = train(settings(from, folder.resolve("parasift.psm")));
-            ModelOption.write(console, model, Path.of("-"));
-        } finally {
-            for (String name : List.of("parasift.psm", "manifest.json", "metrics.json", "")) {
-                Files.deleteIfExists(folder.resolve(name));
-            }
+        try (TemporaryModel file = TemporaryModel.create()) {
+            ModelOption.write(console, train(settings(from, file.path())), Path.of("-"));
         }
     }
 

@@ -31,7 +31,10 @@ final class CleanedTable {
             List.of("parasift_outcome", "parasift_topic", "parasift_topic_probability", "parasift_removed");
 
     private final boolean tabs;
-    private final boolean withResults;
+
+    /** The names of the result columns; empty if there are none. */
+    private final List<String> resultNames;
+
     private final boolean safe;
     private TableRow.@Nullable Header header;
     private List<String> keys = List.of();
@@ -45,16 +48,22 @@ final class CleanedTable {
 
     private long next;
 
-    private CleanedTable(boolean tabs, boolean withResults, boolean safe) {
+    /** The results of the placeholder rows that wait for the header. */
+    private final List<List<String>> earlyPlaceholders = new ArrayList<>();
+
+    /** Creates an empty table that appends the named result columns, or overwrites them if the input has them. */
+    CleanedTable(boolean tabs, List<String> resultNames, boolean safe) {
         this.tabs = tabs;
-        this.withResults = withResults;
+        this.resultNames = List.copyOf(resultNames);
         this.safe = safe;
     }
 
     /** Returns an empty table, or null if the format is not a table. */
     static @Nullable CleanedTable of(OutputFormat format, boolean withResults, boolean safe) {
         boolean tabs = format == OutputFormat.TSV;
-        return tabs || format == OutputFormat.CSV ? new CleanedTable(tabs, withResults, safe) : null;
+        return tabs || format == OutputFormat.CSV
+                ? new CleanedTable(tabs, withResults ? RESULTS : List.of(), safe)
+                : null;
     }
 
     /** Returns the rows of a record, creating one if it is not from a table. */
@@ -139,7 +148,9 @@ final class CleanedTable {
         header = new TableRow.Header(names, first.text(), first.separator(), first.lineEnd(), first.byteOrderMark());
         keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
-        return first.byteOrderMark() + format(names, RESULTS);
+        StringBuilder lines = new StringBuilder(first.byteOrderMark() + format(names, resultNames));
+        earlyPlaceholders.forEach(results -> lines.append(placeholder(results)));
+        return lines.toString();
     }
 
     /** Returns the header line without result columns or escapes. */
@@ -163,9 +174,26 @@ final class CleanedTable {
         return format(cells, result == null ? List.of("error", "", "", "") : results(result));
     }
 
+    /** Formats a row unchanged, with one value for each result column. */
+    String line(TableRow row, List<String> results, String where) {
+        return format(cells(row, where), results);
+    }
+
+    /**
+     * Formats a row that has only results, for a record whose fields are unknown. Before the first row with fields it
+     * returns an empty string, and {@link #begin} writes the row after the header.
+     */
+    String placeholder(List<String> results) {
+        if (header == null) {
+            earlyPlaceholders.add(results);
+            return "";
+        }
+        return format(new ArrayList<>(), results);
+    }
+
     /** Returns the length of the result columns at the end of an article's line, including their separators. */
     int resultsLength(CleanedArticle result) {
-        return withResults ? 1 + join(results(result)).length() : 0;
+        return resultNames.isEmpty() ? 0 : 1 + join(results(result)).length();
     }
 
     private static List<String> results(CleanedArticle result) {
@@ -178,12 +206,12 @@ final class CleanedTable {
     }
 
     private String format(List<String> cells, List<String> results) {
-        if (withResults) {
+        if (!resultNames.isEmpty()) {
             // A malformed row may be too short or too long; the results still go under their names.
             cells.addAll(Collections.nCopies(Math.max(0, keys.size() - cells.size()), ""));
             int end = keys.size();
-            for (int i = 0; i < RESULTS.size(); i++) {
-                int earlier = keys.indexOf(RESULTS.get(i));
+            for (int i = 0; i < resultNames.size(); i++) {
+                int earlier = keys.indexOf(resultNames.get(i));
                 if (earlier < 0) {
                     cells.add(end++, results.get(i));
                 } else {

@@ -1,5 +1,8 @@
 package org.parasift.io.internal.write;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+
 /** Formats numbers in output records. */
 public final class Decimals {
     private Decimals() {}
@@ -9,5 +12,10 @@ public final class Decimals {
         long millionths = Math.round(value * 1_000_000);
         String digits = Long.toString(1_000_000 + millionths % 1_000_000);
         return millionths / 1_000_000 + "." + digits.substring(1);
+    }
+
+    /** Formats a number with 15 significant digits. Unlike {@code Double.toString}, this is the same on every JDK. */
+    static String precise(double value) {
+        return new BigDecimal(value, new MathContext(15)).stripTrailingZeros().toString();
     }
 }

@@ -1,0 +1,43 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+
+/** Finds the columns of a table output before it is written, because later records may have more than the first. */
+final class ColumnScan {
+    private static final Set<Format> FIXED_COLUMNS =
+            Set.of(Format.CSV, Format.TSV, Format.PARQUET, Format.WARC, Format.LINES);
+
+    private ColumnScan() {}
+
+    /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
+    static void run(Console console, InputOptions input, Consumer<Document> expect) throws IOException {
+        List<String> names = input.names();
+        Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
+        if (names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {
+            return;
+        }
+        boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
+        try (Documents documents = input.open(console)) {
+            while (documents.hasNext()) {
+                Document document = documents.next();
+                if (oneFile
+                        && document instanceof Document.Text text
+                        && FIXED_COLUMNS.contains(text.origin().format())) {
+                    return;
+                }
+                expect.accept(document);
+            }
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.List;
+import org.parasift.classify.Reason;
+import org.parasift.cli.output.Figures;
+import org.parasift.train.report.Wording;
+
+/**
+ * Formats the contributions to a score.
+ *
+ * @param limit the number of contributions to list one by one
+ */
+record ContributionList(int limit) {
+    /** Lists the first of the sorted contributions, the sum of the others, and the score. */
+    void append(StringBuilder text, List<Reason> sorted, double score, String label) {
+        int shown = Math.min(limit, sorted.size());
+        for (Reason reason : sorted.subList(0, shown)) {
+            String words = Wording.of(reason);
+            String name = words.equals(reason.feature()) ? "" : "  [" + reason.feature() + "]";
+            text.append(Figures.line(Figures.signed(reason.contribution()), words + name));
+        }
+        if (shown < sorted.size()) {
+            double rest = sum(sorted.subList(shown, sorted.size()));
+            text.append(
+                    Figures.line(Figures.signed(rest), Figures.count(sorted.size() - shown, "weaker contribution")));
+        }
+        text.append(Figures.line(Figures.signed(score), "score for " + label) + "\n");
+    }
+
+    static double sum(List<Reason> contributions) {
+        return contributions.stream().mapToDouble(Reason::contribution).sum();
+    }
+}

@@ -1,0 +1,47 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.classify.MultiLabelPrediction;
+import org.parasift.classify.Reason;
+import org.parasift.cli.output.Figures;
+import org.parasift.cli.output.MultiLabelText;
+import org.parasift.io.document.Document;
+
+/**
+ * Explains the predictions of a multi-label model, label by label.
+ *
+ * @param requested the labels to explain; if empty, the predicted ones, or else the most probable one
+ */
+record LabelExplanations(MultiLabelClassifier classifier, List<String> requested, ContributionList list) {
+    String of(Document.Text document) {
+        String text = document.article().text();
+        MultiLabelPrediction prediction = classifier.predict(text);
+        StringBuilder out = new StringBuilder(document.id() + ": " + text + "\n");
+        out.append("labels: " + (prediction.labels().isEmpty() ? "none" : String.join("; ", prediction.labels())));
+        out.append(" (" + MultiLabelText.rule(classifier) + ")\n\n");
+        for (String label : labelsToExplain(prediction)) {
+            out.append(label + ", probability " + Figures.probability(prediction.probability(label))
+                    + (prediction.labels().contains(label) ? "; predicted\n" : "; not predicted\n"));
+            List<Reason> reasons = classifier.explain(text, label);
+            List<Reason> strongestFirst = reasons.stream()
+                    .sorted(Comparator.comparingDouble((Reason reason) -> -Math.abs(reason.contribution()))
+                            .thenComparing(Reason::feature))
+                    .toList();
+            list.append(out, strongestFirst, ContributionList.sum(reasons), label);
+        }
+        return out.toString();
+    }
+
+    private List<String> labelsToExplain(MultiLabelPrediction prediction) {
+        if (!requested.isEmpty()) {
+            return requested;
+        }
+        if (!prediction.labels().isEmpty()) {
+            return prediction.labels();
+        }
+        return List.of(Collections.max(classifier.labels(), Comparator.comparingDouble(prediction::probability)));
+    }
+}

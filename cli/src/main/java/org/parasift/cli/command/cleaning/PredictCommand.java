@@ -1,0 +1,153 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.ModelOption;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.command.options.BaseCommand;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.internal.read.InputFiles;
+import org.parasift.io.internal.write.JsonArray;
+import org.parasift.io.internal.write.PredictedRows;
+import org.parasift.io.internal.write.Rescue;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.io.Notices;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Writes exactly one prediction for every record. */
+@Command(
+        name = "predict",
+        header = "Adds a predicted label to every row.",
+        description =
+                "Classifies each text as a whole, and writes one row per input row, in the same order. Use it with a"
+                        + " model that 'train' made from your own labels.",
+        footer = """
+
+                Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
+                the field 'parasift'. A multi-label model lists a text's labels with the most probable first. A record \
+                that cannot be read keeps its place, with the label ERROR or the status error.
+
+                Examples:
+                  parasift predict texts.csv -m topics.psm -o predicted.csv
+                  parasift predict texts.csv -m topics.psm --all-probabilities -o predicted.jsonl
+                  parasift predict texts.txt --from lines -m topics.psm --to labels""")
+public final class PredictCommand extends BaseCommand {
+    @Mixin
+    private final InputOptions input = new InputOptions();
+
+    @Mixin
+    private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final SingleOutputOption output = new SingleOutputOption();
+
+    @Option(
+            names = "--to",
+            paramLabel = "ROW-FORMAT", // not FORMAT: completion looks up values by this name
+            description = "csv, tsv, jsonl, json, or labels: one line per row (default: from the suffix of -o,"
+                    + " otherwise csv).")
+    private PredictedRows.Form to = PredictedRows.Form.CSV;
+
+    @Option(names = "--all-probabilities", description = "Also write the probability of every label.")
+    private boolean allProbabilities;
+
+    @Option(
+            names = "--label-separator",
+            paramLabel = "TEXT",
+            converter = OptionValues.Separator.class,
+            description = "Joins the labels of a text for a multi-label model (default: ;).")
+    private String separator = MultiLabelCorpus.SEPARATOR;
+
+    @Option(
+            names = "--csv-safe",
+            description =
+                    "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @ and are not numbers.")
+    private boolean csvSafe;
+
+    @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
+    private boolean resume;
+
+    private final Notices blankTexts = new Notices();
+
+    @Override
+    protected void run() throws IOException {
+        to = output.format(to, List.of(PredictedRows.Form.TSV, PredictedRows.Form.JSONL, PredictedRows.Form.JSON));
+        check(!resume || output.toFile(), "--resume requires -o FILE");
+        check(
+                !allProbabilities || to != PredictedRows.Form.LABELS,
+                "--all-probabilities cannot be combined with --to labels");
+        check(
+                !input.joined() || input.article().isEmpty(),
+                "predict treats every row as a separate text; use classify for the paragraphs of articles");
+        input.readWholeRecords();
+        TextPredictor predictor = TextPredictor.load(console, model);
+        PredictedRows.Options options = new PredictedRows.Options(
+                to, predictor.labels(), predictor.isMultiLabel(), separator, allProbabilities, csvSafe);
+        Supplier<String> settings = () -> String.join(
+                " ",
+                "predict " + to,
+                input.text(),
+                predictor.fingerprint(),
+                separator,
+                allProbabilities + " " + csvSafe);
+        output.write(List.of(), resume, settings, files -> predict(predictor, new PredictedRows(options), files));
+    }
+
+    private void predict(TextPredictor predictor, PredictedRows rows, @Nullable OutputFiles files) throws IOException {
+        if (files != null) {
+            console.writing(files);
+        }
+        if (rows.isTable()) {
+            ColumnScan.run(console, input, rows::expect);
+        }
+        RecordOutput out = files == null ? console.out() : files.out(0);
+        JsonArray array = new JsonArray(to == PredictedRows.Form.JSON, files != null && files.isContinued(0));
+        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, files, files == null);
+        exitCode = run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
+            @Override
+            public void write(Document document, Supplier<String> record) throws IOException {
+                if (document instanceof Document.Text text
+                        && text.article().paragraphs().isEmpty()) {
+                    String place = InputFiles.shown(text.origin().file()) + " (id " + text.id() + ")";
+                    blankTexts.add("a blank text, so the prediction has no evidence", place);
+                }
+                out.write(array.next(record.get()));
+            }
+
+            @Override
+            public void skip(Document document) {
+                rows.skip(document);
+            }
+
+            @Override
+            public void end(Documents documents) throws IOException {
+                out.write(rows.end(documents.header()) + array.end());
+            }
+        });
+        out.flush();
+        console.tell(blankTexts, 0);
+        run.sum();
+    }
+
+    /** Predicts on a worker thread. A table row is formatted later, in input order. */
+    private static Supplier<String> record(Document document, TextPredictor predictor, PredictedRows rows) {
+        if (!(document instanceof Document.Text text)) {
+            return () -> rows.of((Document.Failed) document);
+        }
+        PredictedRows.Result result = predictor.predict(text);
+        if (rows.isTable()) {
+            return () -> rows.of(text, result);
+        }
+        String line = rows.of(text, result);
+        return () -> line;
+    }
+}

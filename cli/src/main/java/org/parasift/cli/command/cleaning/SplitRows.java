@@ -1,0 +1,38 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.List;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.Figures;
+import org.parasift.io.document.Document;
+
+/** Counts the table rows and JSON records that {@code classify} splits into several paragraphs. Not thread-safe. */
+final class SplitRows {
+    private long rows;
+    private String first = "";
+
+    /** Counts a record, in input order. */
+    void add(Document document) {
+        if (document instanceof Document.Text text
+                && isRow(text)
+                && text.article().paragraphs().size() > 1) {
+            first = rows == 0 ? text.id() : first;
+            rows++;
+        }
+    }
+
+    /** Rows that are already the paragraphs of an article are joined, not split. */
+    private static boolean isRow(Document.Text text) {
+        Document.Origin origin = text.origin();
+        return origin.paragraphs().isEmpty()
+                && (origin.json().isPresent() || !origin.rows().isEmpty());
+    }
+
+    /** Warns that there are more predictions than rows, unless the model is one for paragraphs, with the label spam. */
+    void warn(Console console, List<String> labels) {
+        if (rows > 0 && !labels.contains("spam")) {
+            console.complain(first + (rows > 1 ? " and " + Figures.grouped(rows - 1) + " more" : "")
+                    + ": a text with several lines got one prediction per line; for exactly one per row, use"
+                    + " 'parasift predict' or add --whole");
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package org.parasift.cli.command.training;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.parasift.cli.command.OptionValues;
+import org.parasift.cli.output.Console;
+import org.parasift.cli.output.MultiLabelText;
+import org.parasift.cli.output.ProgressBar;
+import org.parasift.train.Choice;
+import org.parasift.train.MultiLabelRun;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import picocli.CommandLine.Option;
+
+/** The options and the implementation of {@code train --multi-label}. */
+final class MultiLabelTraining {
+    /** The options of {@code train} that do not apply. */
+    static final List<String> CONFLICTS = List.of(
+            "--model",
+            "--any-topic",
+            "--topic-threshold",
+            "--held-out",
+            "--report",
+            "--compact",
+            "--calibration",
+            "--preset",
+            "--unlabelled",
+            "--shipped");
+
+    @Option(
+            names = "--multi-label",
+            description = "Allow any number of labels per text, written as a JSON list or separated by ';'.")
+    private boolean selected;
+
+    @Option(
+            names = "--label-separator",
+            paramLabel = "TEXT",
+            converter = OptionValues.Separator.class,
+            description = "Separates the labels in a cell, with --multi-label (default: ;).")
+    private String separator = MultiLabelCorpus.SEPARATOR;
+
+    boolean isSelected() {
+        return selected;
+    }
+
+    String separator() {
+        return separator;
+    }
+
+    /** Trains a model, writes it to a file or, as -, to standard output, and prints the summary. */
+    static void run(Console console, MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, Path output)
+            throws IOException {
+        if (!OptionValues.isDash(output)) {
+            console.describe(MultiLabelText.of(train(console, corpus, candidates, seed, output), corpus, true), false);
+            return;
+        }
+        try (TemporaryModel file = TemporaryModel.create()) {
+            MultiLabelRun.Result result = train(console, corpus, candidates, seed, file.path());
+            console.describe(MultiLabelText.of(result, corpus, false), true);
+            console.out().write(Files.readAllBytes(file.path()));
+            console.out().flush();
+        }
+    }
+
+    private static MultiLabelRun.Result train(
+            Console console, MultiLabelCorpus corpus, List<Choice.Candidate> candidates, long seed, Path output)
+            throws IOException {
+        try (ProgressBar bar = new ProgressBar(console, false)) {
+            return MultiLabelRun.run(corpus, candidates, seed, output, (what, done, of) -> {
+                if (done < of) {
+                    bar.step((double) done / of, what);
+                }
+            });
+        }
+    }
+}

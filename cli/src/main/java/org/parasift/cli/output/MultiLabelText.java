@@ -1,0 +1,93 @@
+package org.parasift.cli.output;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import org.parasift.classify.MultiLabelClassifier;
+import org.parasift.train.MultiLabelRun;
+import org.parasift.train.corpus.MultiLabelCorpus;
+import org.parasift.train.eval.MultiLabelScores;
+
+/** Formats the results of multi-label models. */
+public final class MultiLabelText {
+    /** The training summary lists only this many labels; the metrics file has all of them. */
+    private static final int SUMMARY_LABELS = 15;
+
+    private MultiLabelText() {}
+
+    /** Describes a training run: data, folds, compared settings, scores and files. */
+    public static String of(MultiLabelRun.Result result, MultiLabelCorpus corpus, boolean toFile) throws IOException {
+        StringBuilder text = new StringBuilder("data      " + corpus.texts().name() + ": "
+                + Figures.count(corpus.size(), "text") + ", "
+                + Figures.count(corpus.labels().size(), "label")
+                + "\nheld out  by text: " + Figures.count(result.split().groups(), "group")
+                + " of near-duplicate texts, " + Figures.count(result.split().folds(), "fold") + "\n\n");
+        if (result.tried().size() > 1) {
+            text.append(candidates(result));
+        }
+        text.append(scores(result.chosen().scores(), SUMMARY_LABELS));
+        text.append("\nthreshold " + rule(result.classifier()) + "\n");
+        result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
+        Path model = result.files().get(0);
+        text.append("wrote     " + (toFile ? model : "standard output") + " (" + Files.size(model) + " bytes)\n");
+        if (toFile) {
+            result.files().stream().skip(1).forEach(file -> text.append("          " + TrainingText.near(file) + "\n"));
+            text.append(TrainingText.nextCommand("predict", model));
+        }
+        return text.toString();
+    }
+
+    private static String candidates(MultiLabelRun.Result result) {
+        StringBuilder text = new StringBuilder("tried     micro F1  macro F1\n");
+        for (MultiLabelRun.Tried one : result.tried()) {
+            text.append(String.format(
+                    Locale.ROOT,
+                    "%-12s%.4f    %.4f  %s, recipe %s\n",
+                    one.equals(result.chosen()) ? "chosen" : "",
+                    one.scores().microF1(),
+                    one.scores().macroF1(),
+                    one.candidate().trainer(),
+                    one.candidate().name()));
+        }
+        return text.append('\n').toString();
+    }
+
+    /** Describes how a model selects labels. */
+    public static String rule(MultiLabelClassifier classifier) {
+        return "a label applies from a probability of " + Figures.score(classifier.threshold())
+                + (classifier.predictsAtLeastOneLabel() ? "; otherwise the most probable one does" : "");
+    }
+
+    /** Formats the averages, and the scores of the most frequent labels. */
+    public static String scores(MultiLabelScores scores, int maxLabels) {
+        StringBuilder text = new StringBuilder();
+        ScoreTable.table(
+                text,
+                List.of(
+                        List.of("micro F1", Figures.score(scores.microF1())),
+                        List.of("macro F1", Figures.score(scores.macroF1())),
+                        List.of("all labels right", Figures.score(scores.subsetAccuracy()))));
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(List.of("label", "precision", "recall", "F1", "texts"));
+        scores.perLabel().entrySet().stream()
+                .sorted(Comparator.comparingLong(label -> -label.getValue().actual()))
+                .limit(maxLabels)
+                .forEach(label -> rows.add(row(label.getKey(), label.getValue())));
+        ScoreTable.table(text.append('\n'), rows);
+        int omitted = scores.perLabel().size() - maxLabels;
+        return text + (omitted > 0 ? "and " + Figures.count(omitted, "rarer label") + "\n" : "");
+    }
+
+    private static List<String> row(String label, MultiLabelScores.Counts counts) {
+        return List.of(
+                label,
+                Figures.score(counts.precision()),
+                Figures.score(counts.recall()),
+                Figures.score(counts.f1()),
+                Long.toString(counts.actual()));
+    }
+}
