@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.internal.statistics.Bootstrap;
 
 /**
  * The agreement between two sets of labels for the same paragraphs.

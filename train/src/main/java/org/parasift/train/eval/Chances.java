@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.parasift.train.internal.statistics.Bootstrap;
 
 /**
  * Computes the precision-recall curve, reliability diagram and histogram of predictions. For {@code spam} and one other

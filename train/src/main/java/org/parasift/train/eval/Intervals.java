@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.ToDoubleBiFunction;
+import org.parasift.train.internal.statistics.Bootstrap;
 
 /** Selects the metrics that get bootstrap intervals. The choice does not affect any interval's value. */
 public enum Intervals {

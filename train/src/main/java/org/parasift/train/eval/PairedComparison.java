@@ -10,6 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.ToDoubleFunction;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
+import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.internal.statistics.PermutationTest;
 
 /**
  * Compares two models on the same rows. One is better only if the 95% paired bootstrap interval of the F1 difference

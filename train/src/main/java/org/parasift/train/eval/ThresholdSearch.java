@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.parasift.train.internal.statistics.PermutationTest;
 
 /** Searches a grid for the threshold that labelled rows support; see {@code Tuning}. The seed is for the cost test. */
 record ThresholdSearch(ThresholdCounts rows, long seed) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import org.parasift.train.internal.statistics.Bootstrap;
 
 /**
  * Computes metrics with a weight per article: 1 for the observed data, or the counts of a {@link Bootstrap} round. Since there are a

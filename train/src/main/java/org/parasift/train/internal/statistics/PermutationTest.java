@@ -1,4 +1,4 @@
-package org.parasift.train.eval;
+package org.parasift.train.internal.statistics;
 
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
@@ -8,9 +8,9 @@ import java.util.function.ToDoubleFunction;
  * difference with the resulting ones. The test is exact for any number of articles, but with five or fewer no outcome is
  * significant.
  */
-final class PermutationTest {
+public final class PermutationTest {
     /** The fewest articles that can be significant at 5%: six that agree have a two-sided probability of 2 / 64. */
-    static final int MIN_UNITS = 6;
+    public static final int MIN_UNITS = 6;
 
     private static final int ROUNDS = 1000;
 
@@ -23,7 +23,7 @@ final class PermutationTest {
      * Returns the two-sided p-value. {@code lead} computes the lead, given whether each article is swapped (1) or not
      * (0).
      */
-    static double probability(int articles, long seed, ToDoubleFunction<double[]> lead) {
+    public static double probability(int articles, long seed, ToDoubleFunction<double[]> lead) {
         SplittableRandom random = new SplittableRandom(seed);
         double[] swapped = new double[articles];
         double found = Math.abs(lead.applyAsDouble(swapped)) - SAME;

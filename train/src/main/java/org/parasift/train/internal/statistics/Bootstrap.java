@@ -1,4 +1,4 @@
-package org.parasift.train.eval;
+package org.parasift.train.internal.statistics;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
  * Estimates the sampling variation of metrics by resampling with replacement. Whole articles are drawn, because their paragraphs are
  * correlated.
  */
-final class Bootstrap {
+public final class Bootstrap {
     /** The number of rounds computed in one parallel batch, which bounds the memory for their draws. */
     private static final int AT_ONCE = 16;
 
@@ -18,7 +18,7 @@ final class Bootstrap {
     private final double[][] drawn;
 
     /** @param figures computes a fixed number of metrics from the draw count of each article; called from several threads */
-    Bootstrap(int articles, int rounds, long seed, Function<double[], double[]> figures) {
+    public Bootstrap(int articles, int rounds, long seed, Function<double[], double[]> figures) {
         this(articles, article -> article, articles, rounds, seed, figures);
     }
 
@@ -28,7 +28,7 @@ final class Bootstrap {
      * @param groupOf the group of each article, from 0 to {@code groups} - 1
      * @param figures computes one round's metrics from the number of draws in each group
      */
-    Bootstrap(
+    public Bootstrap(
             int articles,
             IntUnaryOperator groupOf,
             int groups,
@@ -68,12 +68,12 @@ final class Bootstrap {
     }
 
     /** Returns the lower end of a metric's 95% interval. */
-    double low(int figure) {
+    public double low(int figure) {
         return drawn[figure][(int) (drawn[figure].length * 0.025)];
     }
 
     /** Returns the upper end of a metric's 95% interval. */
-    double high(int figure) {
+    public double high(int figure) {
         return drawn[figure][(int) (drawn[figure].length * 0.975) - 1];
     }
 }
