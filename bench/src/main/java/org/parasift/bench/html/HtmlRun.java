@@ -28,7 +28,8 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.markup.MarkupTraining;
-import org.parasift.train.markup.WordGrams.Score;
+import org.parasift.train.news.internal.development.PageFolds;
+import org.parasift.train.news.internal.development.PageScore;
 
 /** Cross-validates the markup model by site and scores it next to the stored output of other extractors. */
 public final class HtmlRun {
@@ -39,7 +40,7 @@ public final class HtmlRun {
     /** Further training pages, which are used if they exist. */
     private static final String MORE = "html-more.jsonl.xz";
 
-    private static final int FOLDS = 4;
+    private static final int FOLDS = PageFolds.COUNT;
     private static final int QUICK_PAGES = 40;
     private static final String OURS = "Parasift";
     private static final String TRAFILATURA = "trafilatura 2.2.0";
@@ -49,11 +50,9 @@ public final class HtmlRun {
     /** The extracted text of each system, by page id. */
     private final Map<String, Map<String, String>> texts = new LinkedHashMap<>();
 
-    private final Map<String, List<Result>> results = new LinkedHashMap<>();
+    private final Map<String, List<PageScore>> results = new LinkedHashMap<>();
 
     private final List<List<Object>> rules = new ArrayList<>();
-
-    private record Result(LabelledPage page, Score strict, Score forgiving) {}
 
     /** Trains one model per fold and cleans the pages of the sites that it has not seen. */
     public HtmlRun(Path data, boolean quick, Consumer<String> progress) throws IOException {
@@ -96,10 +95,7 @@ public final class HtmlRun {
         texts.forEach((system, own) -> results.put(
                 system,
                 pages.parallelStream()
-                        .map(page -> {
-                            String text = own.getOrDefault(page.id(), "");
-                            return new Result(page, page.score(text, false), page.score(text, true));
-                        })
+                        .map(page -> PageScore.of(page, own.getOrDefault(page.id(), "")))
                         .toList()));
     }
 
@@ -166,7 +162,7 @@ public final class HtmlRun {
                         + " Intervals are 95%, clustered by site. Features and settings were developed on all folds but"
                         + " the first. The text model behind --text-only was trained on some of these sites.",
                 page -> true);
-        Predicate<LabelledPage> firstFold = page -> page.fold(FOLDS) == 0;
+        Predicate<LabelledPage> firstFold = PageFolds::isHeldOut;
         Table untouched = table(
                 "First fold",
                 "These sites were not used to develop the model's features or settings. The rules for hidden paragraphs, repeats and comments were written after inspecting their errors.",
@@ -187,9 +183,9 @@ public final class HtmlRun {
                         f1(results(OURS, page -> true)).value());
     }
 
-    private List<Result> results(String system, Predicate<LabelledPage> selected) {
+    private List<PageScore> results(String system, Predicate<LabelledPage> selected) {
         return results.getOrDefault(system, List.of()).stream()
-                .filter(result -> selected.test(result.page))
+                .filter(result -> selected.test(result.page()))
                 .toList();
     }
 
@@ -197,7 +193,7 @@ public final class HtmlRun {
         List<List<Object>> rows = new ArrayList<>();
         for (boolean english : new boolean[] {true, false}) {
             for (String system : results.keySet()) {
-                List<Result> own =
+                List<PageScore> own =
                         results(system, selected.and(page -> page.language().equals("en") == english));
                 if (!own.isEmpty()) {
                     rows.add(List.of(
@@ -205,12 +201,10 @@ public final class HtmlRun {
                             system,
                             own.size(),
                             f1(own),
-                            mean(own, result -> result.forgiving.precision()),
-                            mean(own, result -> result.forgiving.recall()),
-                            mean(own, result -> result.strict.f1()),
-                            (int) own.stream()
-                                    .filter(result -> result.strict.recall() < 0.5)
-                                    .count()));
+                            mean(own, result -> result.forgiving().precision()),
+                            mean(own, result -> result.forgiving().recall()),
+                            mean(own, result -> result.strict().f1()),
+                            (int) own.stream().filter(PageScore::losesHalf).count()));
                 }
             }
         }
@@ -221,17 +215,18 @@ public final class HtmlRun {
                 rows);
     }
 
-    private static Estimate f1(List<Result> own) {
-        double mean = mean(own, result -> result.forgiving.f1());
+    private static Estimate f1(List<PageScore> own) {
+        double mean = mean(own, result -> result.forgiving().f1());
         Map<String, Double> residuals = new TreeMap<>();
-        own.forEach(result -> residuals.merge(result.page.site(), result.forgiving.f1() - mean, Double::sum));
+        own.forEach(result ->
+                residuals.merge(result.page().site(), result.forgiving().f1() - mean, Double::sum));
         double margin = 1.96
                 * Math.sqrt(residuals.values().stream().mapToDouble(r -> r * r).sum())
                 / own.size();
         return new Estimate(mean, Math.max(0, mean - margin), Math.min(1, mean + margin));
     }
 
-    private static double mean(List<Result> own, ToDoubleFunction<Result> metric) {
+    private static double mean(List<PageScore> own, ToDoubleFunction<PageScore> metric) {
         return own.stream().mapToDouble(metric).average().orElse(0);
     }
 }

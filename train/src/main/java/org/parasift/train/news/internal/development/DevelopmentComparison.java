@@ -1,0 +1,116 @@
+package org.parasift.train.news.internal.development;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.Notices;
+import org.parasift.train.news.internal.development.ParagraphSet.Rows;
+import org.parasift.train.news.internal.development.Workload.Input;
+import org.parasift.train.topic.TopicData;
+
+/**
+ * The accuracy and speed of two models on the development sets of a data folder. The same models, data and seed give
+ * the same accuracy.
+ *
+ * <p>Only the files listed in this class are opened. Never add a file that contains a test set: {@code
+ * text-news.jsonl.xz} has the blind test, {@code topics/news-pool.jsonl.xz} the topic test set, and {@code
+ * html/html-dev.jsonl.xz} the {@linkplain PageFolds#isHeldOut held-out pages}.
+ *
+ * @param skipped the files that are missing or have too few usable rows
+ * @param notices what the readers skipped or guessed
+ */
+public record DevelopmentComparison(
+        List<SetResult> sets, List<SpeedComparison> speed, List<Skipped> skipped, Notices notices) {
+    private static final PageSet PAGES = new PageSet("HTML pages", "html/html-more.jsonl.xz");
+
+    private static final Plan TEXT_MODELS = new Plan(
+            List.of(
+                    new ParagraphSet("English articles", "fresh-articles.csv", Rows.UNLICENSED),
+                    new ParagraphSet("English page text", "pages-eval.csv", Rows.ALL_BY_SOURCE),
+                    new ParagraphSet("Other languages", "languages/sites-dev-labels.csv", Rows.ALL),
+                    new TopicSet("Topic, English", TopicData.DEVELOPMENT),
+                    new TopicSet("Topic, other languages", TopicData.MULTILINGUAL_DEVELOPMENT),
+                    new ParagraphSet("Whole pages as text", "fresh-pages.csv", Rows.ALL),
+                    PAGES),
+            List.of(
+                    Workload.ofArticles("English", "articles-raw.jsonl.gz"),
+                    Workload.ofArticles("other languages", "languages/sites-dev.jsonl.xz")));
+
+    private static final Plan MARKUP_MODELS =
+            new Plan(List.of(PAGES), List.of(Workload.ofPages("page text", PAGES.file())));
+
+    private static final String MISSING = "no such file";
+    private static final String TOO_FEW = "too few usable rows";
+
+    /** A file of the data folder that was not used, and why. */
+    public record Skipped(String file, String reason) {}
+
+    /** What to measure for one kind of model. */
+    private record Plan(List<DevelopmentSet> sets, List<Workload> workloads) {}
+
+    public DevelopmentComparison {
+        sets = List.copyOf(sets);
+        speed = List.copyOf(speed);
+        skipped = List.copyOf(skipped);
+    }
+
+    /**
+     * Scores and times both models.
+     *
+     * @param progress receives a line before each step
+     * @throws InputException if a file is malformed, or no set can be scored
+     */
+    public static DevelopmentComparison run(Path folder, ModelPair models, long seed, Consumer<String> progress)
+            throws IOException {
+        Plan plan = models.a().kind() == ComparedModel.Kind.MARKUP ? MARKUP_MODELS : TEXT_MODELS;
+        List<SetResult> results = new ArrayList<>();
+        List<Skipped> skipped = new ArrayList<>();
+        Notices notices = new Notices();
+        for (DevelopmentSet set : plan.sets) {
+            if (Files.notExists(folder.resolve(set.file()))) {
+                skipped.add(new Skipped(set.file(), MISSING));
+                continue;
+            }
+            progress.accept("scoring   " + set.file());
+            set.compare(folder, models, seed, notices)
+                    .ifPresentOrElse(results::add, () -> skipped.add(new Skipped(set.file(), TOO_FEW)));
+        }
+        if (results.isEmpty()) {
+            String files = plan.sets.stream().map(DevelopmentSet::file).collect(Collectors.joining(", "));
+            throw new InputException(folder.toString(), 0, "no usable development set", "one of " + files);
+        }
+        List<SpeedComparison> speed = time(plan.workloads, folder, models, skipped::add, progress);
+        return new DevelopmentComparison(results, speed, skipped, notices);
+    }
+
+    /** Returns the throughput on each workload, then the load time with the first article that was found. */
+    private static List<SpeedComparison> time(
+            List<Workload> workloads, Path folder, ModelPair models, Consumer<Skipped> skip, Consumer<String> progress)
+            throws IOException {
+        List<SpeedComparison> speed = new ArrayList<>();
+        List<SpeedComparison> loading = new ArrayList<>();
+        for (Workload workload : workloads) {
+            if (Files.notExists(folder.resolve(workload.file()))) {
+                skip.accept(new Skipped(workload.file(), MISSING));
+                continue;
+            }
+            progress.accept("timing    " + workload.file());
+            List<Input> sample = workload.sample(folder);
+            if (sample.isEmpty()) {
+                skip.accept(new Skipped(workload.file(), TOO_FEW));
+                continue;
+            }
+            speed.add(SpeedComparison.throughput(workload, sample, models));
+            if (loading.isEmpty()) {
+                loading.add(SpeedComparison.loading(workload, sample.get(0), models));
+            }
+        }
+        speed.addAll(loading);
+        return speed;
+    }
+}

@@ -1,0 +1,15 @@
+package org.parasift.train.news.internal.development;
+
+import org.parasift.train.markup.LabelledPage;
+
+/** Divides the sites of the labelled web pages into cross-validation folds. */
+public final class PageFolds {
+    public static final int COUNT = 4;
+
+    private PageFolds() {}
+
+    /** Returns whether a page is in the first fold, whose sites must not inform features or settings. */
+    public static boolean isHeldOut(LabelledPage page) {
+        return page.fold(COUNT) == 0;
+    }
+}

@@ -1,0 +1,88 @@
+package org.parasift.train.news.internal.development;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.eval.PairedComparison;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.io.Notices;
+import org.parasift.train.news.NewsData;
+import org.parasift.train.topic.TopicArticle;
+import org.parasift.train.topic.TopicData;
+import org.parasift.train.topic.TopicLabel;
+
+/**
+ * Articles with topic labels, which measure the topic filter. Each article is one row, labelled {@code spam} if it is
+ * off-topic. Borderline articles are not scored.
+ */
+record TopicSet(String title, String file) implements DevelopmentSet {
+    @Override
+    public Optional<SetResult> compare(Path folder, ModelPair models, long seed, Notices notices) throws IOException {
+        Corpus all = read(folder.resolve(file));
+        TrainingOverlap overlap = TrainingOverlap.ofWholeFile(all, models);
+        Corpus corpus = all.without(Set.copyOf(overlap.excluded()));
+        if (!corpus.labels().equals(NewsData.LABELS)) {
+            return Optional.empty();
+        }
+        PairedPredictions predictions =
+                new PairedPredictions(decisions(models.a(), corpus), decisions(models.b(), corpus), Sites.of(corpus));
+        PairedComparison comparison = predictions.compare(seed);
+        List<Metric> metrics = List.of(
+                Metric.mean("off-topic dropped", predictions.hits(NewsData.SPAM), seed),
+                Metric.mean("geopolitics kept", predictions.hits(NewsData.ON_TOPIC), seed),
+                Metric.averagePrecision(comparison));
+        return Optional.of(
+                new SetResult(title, file, comparison.rows(), comparison.units().all(), overlap, metrics));
+    }
+
+    private static Corpus read(Path path) throws IOException {
+        TopicData data = TopicData.labelled(path);
+        String name = path.toString();
+        List<Example> rows = data.articles().stream()
+                .filter(article -> article.label() != TopicLabel.BORDERLINE)
+                .map(article -> row(name, article))
+                .toList();
+        return new Corpus(name, name, false, rows.stream().map(Example::article).toList(), rows, data.hashes(), 0);
+    }
+
+    private static Example row(String file, TopicArticle source) {
+        Article article = ParagraphSplitter.split(source.id(), source.text());
+        if (article.paragraphs().isEmpty()) {
+            throw new InputException(file, 0, "empty article " + InputException.quote(source.id()), "a text");
+        }
+        String label = source.label() == TopicLabel.OTHER ? NewsData.SPAM : NewsData.ON_TOPIC;
+        return new Example(article, 0, label, "", Sure.YES, source.site(), 0, new Example.Metadata(source.title(), ""));
+    }
+
+    private static List<Prediction> decisions(ComparedModel model, Corpus corpus) {
+        return corpus.examples().parallelStream()
+                .map(row -> decision(model, row))
+                .toList();
+    }
+
+    private static Prediction decision(ComparedModel model, Example row) {
+        CleanedArticle cleaned =
+                ArticleCleaner.of(row.configure(model.classifier())).clean(row.article());
+        double onTopic = topicProbability(cleaned);
+        String label = cleaned.isDroppedAsOffTopic() ? NewsData.SPAM : NewsData.ON_TOPIC;
+        return new Prediction(row, label, List.of(onTopic, 1 - onTopic));
+    }
+
+    /** An article that was not checked, or whose model has no topic model, is ranked by its decision alone. */
+    private static double topicProbability(CleanedArticle cleaned) {
+        double decision = cleaned.isDroppedAsOffTopic() ? 0 : 1;
+        return cleaned.topic()
+                .map(topic -> topic.probability().orElse(decision))
+                .orElse(decision);
+    }
+}
