@@ -2,8 +2,11 @@ package org.parasift.cli.command.evaluation;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
@@ -15,28 +18,35 @@ import org.parasift.cli.output.ComparisonText;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.TrainedOn;
+import org.parasift.train.news.internal.development.DevelopmentComparison;
+import org.parasift.train.news.internal.development.ModelPair;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compares two models on the same labelled data. */
+/** Compares two models on the same labelled data, or on the development sets of the built-in model. */
 @Command(
         name = "compare",
         header = "Tests which of two models is better.",
         description = "Compares two models on labelled data that neither was trained on. A model is reported as better"
                 + " only if a paired bootstrap and a permutation test agree at the 5%% level. Both resample sites if"
-                + " the data has a site column, and articles otherwise.",
+                + " the data has a site column, and articles otherwise. With --development, compares their accuracy"
+                + " and speed on the development sets of the built-in model instead.",
         footer = """
 
                 Examples:
                   parasift compare built-in new.psm fresh.csv
-                  parasift compare old.psm new.psm - --json - < fresh.csv""")
+                  parasift compare old.psm new.psm - --json - < fresh.csv
+                  parasift compare built-in new.psm --development data""")
 public final class CompareCommand extends BaseCommand {
     private static final String OTHER_LABELS = "; both models must know every label in the data";
+    private static final Set<String> DEVELOPMENT_OPTIONS = Set.of("--development", "--seed", "--json");
 
     @Parameters(index = "0", paramLabel = "A.psm", description = "The first model: a file or 'built-in'.")
     private @Nullable Path a;
@@ -44,8 +54,15 @@ public final class CompareCommand extends BaseCommand {
     @Parameters(index = "1", paramLabel = "B.psm", description = "The second model.")
     private @Nullable Path b;
 
-    @Parameters(index = "2", paramLabel = "DATA", description = DataOptions.DATA)
+    @Parameters(index = "2", arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA)
     private @Nullable Path data;
+
+    @Option(
+            names = "--development",
+            paramLabel = "DIR",
+            description = "Data folder of the built-in model, in place of DATA. Its test sets are never read. The"
+                    + " models may also be markup models.")
+    private @Nullable Path development;
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
@@ -61,6 +78,33 @@ public final class CompareCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        if (development == null) {
+            check(data != null, "Missing required parameter: 'DATA'");
+            compareOnData();
+        } else {
+            compareOnDevelopmentSets(development);
+        }
+    }
+
+    private void compareOnDevelopmentSets(Path folder) throws IOException {
+        check(data == null, "--development cannot be combined with DATA");
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            String name = option.longestName();
+            check(DEVELOPMENT_OPTIONS.contains(name), "--development cannot be combined with " + name);
+        }
+        if (!Files.isDirectory(folder)) {
+            throw new InputException(folder.toString(), 0, "not a folder", "the data folder of the built-in model");
+        }
+        ModelPair models = ComparedModels.read(console, Objects.requireNonNull(a), Objects.requireNonNull(b));
+        DevelopmentComparison comparison = DevelopmentComparison.run(folder, models, seed, console::say);
+        console.tell(comparison.notices(), 0);
+        json.write(
+                console,
+                header(folder.toString()) + "\n" + DevelopmentText.of(comparison),
+                () -> DevelopmentJson.of(String.valueOf(a), String.valueOf(b), comparison));
+    }
+
+    private void compareOnData() throws IOException {
         ModelOption nameA = new ModelOption(a);
         ModelOption nameB = new ModelOption(b);
         Model first = nameA.read(console);
@@ -104,8 +148,12 @@ public final class CompareCommand extends BaseCommand {
         json.write(console, text(corpus, comparison, leftOut) + sentence + "\n", () -> figures);
     }
 
+    private String header(String dataName) {
+        return "A         " + a + "\nB         " + b + "\ndata      " + dataName;
+    }
+
     private String text(Corpus corpus, PairedComparison comparison, List<String> leftOut) {
-        return "A         " + a + "\nB         " + b + "\ndata      " + corpus.name() + ": "
+        return header(corpus.name()) + ": "
                 + Figures.count(comparison.rows(), corpus.plain() ? "text" : "paragraph")
                 + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
