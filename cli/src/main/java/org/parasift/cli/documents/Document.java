@@ -59,6 +59,11 @@ public sealed interface Document {
             boolean byteOrderMark,
             String encoding,
             Optional<JsonObject> json) {
+        /** Creates the origin of a UTF-8 text. */
+        public Origin(String file, String folder, Format format, boolean byteOrderMark, Optional<JsonLine> json) {
+            this(file, folder, format, byteOrderMark, "", json.map(JsonLine::toIo));
+        }
+
         private static Origin from(org.parasift.io.document.Document.Origin origin) {
             return new Origin(
                     origin.file(),

@@ -61,6 +61,11 @@ public final class Documents implements Iterator<Document>, Closeable {
         return org.parasift.io.Documents.isIgnored(name);
     }
 
+    /** Returns the name that messages use for an input. */
+    public static String shown(String name) {
+        return org.parasift.io.internal.read.InputFiles.shown(name);
+    }
+
     @Override
     public Document next() {
         return Document.from(delegate.next());

@@ -20,8 +20,17 @@ public final class LineBatches implements Closeable {
         delegate = new org.parasift.io.internal.read.LineBatches(names, options.toIo(), standardInput);
     }
 
+    public static LineBatches open(List<String> names, ReadOptions options, InputStream standardInput) {
+        return new LineBatches(names, options, standardInput);
+    }
+
     @SuppressWarnings("ArrayRecordComponent") // batches are not compared
-    public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {}
+    public record Batch(String name, long line, byte[] bytes, Optional<String> failure, long largest) {
+        /** Returns the number of bytes. */
+        public int size() {
+            return bytes.length;
+        }
+    }
 
     public @Nullable Batch next() {
         var next = delegate.next();

@@ -27,6 +27,34 @@ public record ReadOptions(
         long firstLine) {
     public static final ReadOptions USUAL = from(org.parasift.io.document.ReadOptions.DEFAULT.withJoined(true));
 
+    /** Creates options with the values of {@link #USUAL} for the other components. */
+    public ReadOptions(
+            Optional<Format> format,
+            boolean lenient,
+            String article,
+            String paragraph,
+            String text,
+            String id,
+            boolean whole,
+            long largestRecord,
+            int largestRatio) {
+        this(
+                format,
+                lenient,
+                article,
+                paragraph,
+                USUAL.joined,
+                text,
+                id,
+                whole,
+                largestRecord,
+                largestRatio,
+                USUAL.wholeRecords,
+                USUAL.encoding,
+                USUAL.columns,
+                USUAL.firstLine);
+    }
+
     /** Converts from the current type. */
     public static ReadOptions from(org.parasift.io.document.ReadOptions options) {
         return new ReadOptions(
