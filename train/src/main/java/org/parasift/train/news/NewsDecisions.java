@@ -33,6 +33,16 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
         return of(unselected(heldOut));
     }
 
+    /**
+     * Learns from the randomly selected articles of a run without topics.
+     *
+     * @deprecated Use {@link #of(CrossValidation)}.
+     */
+    @Deprecated(since = "0.4.0")
+    public static NewsDecisions of(HeldOut heldOut) {
+        return of(heldOut.toCurrent());
+    }
+
     /** Returns the predictions for the randomly selected articles. */
     static List<Prediction> unselected(CrossValidation heldOut) {
         return heldOut.where(row -> !heldOut.folds().data().isChosen(row)).predictions();

@@ -68,6 +68,16 @@ public final class NewsTrainer {
         return fit(plain.withoutWebPages(), known, auxiliary, settings, seed);
     }
 
+    /**
+     * Trains a model with the word vectors from {@link Groundwork#learn}.
+     *
+     * @deprecated Use {@link #fit(NewsData, UnsupervisedKnowledge, NewsSettings, long)}.
+     */
+    @Deprecated(since = "0.4.0")
+    public static Model fit(NewsData data, Groundwork known, NewsSettings settings, long seed) {
+        return fit(data, known.toCurrent(), settings, seed);
+    }
+
     private static Model fit(
             NewsData data,
             UnsupervisedKnowledge known,
