@@ -14,6 +14,12 @@
       <version>0.27.0</version>
     </dependency>
     <dependency>
+      <!-- Needed to compile the first release. -->
+      <groupId>org.netpreserve</groupId>
+      <artifactId>jwarc</artifactId>
+      <version>0.36.0</version>
+    </dependency>
+    <dependency>
       <!-- Needed to compile release 0.2.0. -->
       <groupId>org.dhatim</groupId>
       <artifactId>fastexcel-reader</artifactId>

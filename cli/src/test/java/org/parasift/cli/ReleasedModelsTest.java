@@ -25,7 +25,7 @@ import org.parasift.io.ArticleIO;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
-/** The built-in models of all releases, read from the git history, must keep the predictions that 0.2.0 gave them. */
+/** The built-in models of all releases, read from the git history, must keep their recorded predictions. */
 class ReleasedModelsTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root", ".."));
 
@@ -43,7 +43,7 @@ class ReleasedModelsTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8"})
+    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35"})
     void keepsItsPredictions(String release) throws IOException, InterruptedException {
         try (InputStream expected =
                 Objects.requireNonNull(getClass().getResourceAsStream("/released-models/" + release + ".txt"))) {
@@ -86,11 +86,16 @@ class ReleasedModelsTest {
                 .collect(Collectors.joining());
         WebPage page = ArticleIO.fromHtml("<html><body><nav><a href=/>Home</a></nav><article><h1>Staff leave Iraq</h1>"
                 + paragraphs + "</article><footer>All rights reserved</footer></body></html>");
-        MarkupModel markup = MarkupModel.read(resource("af170ad8", "markup.psm"));
+        MarkupModel markup = MarkupModel.read(resource(markupRelease(release), "markup.psm"));
         describe("html", classifier.withMarkup(() -> markup).forPage(page), page.article(), found);
         WebPage bare = ArticleIO.fromHtml(paragraphs);
         describe("bare-html", classifier.withMarkup(() -> markup).forPage(bare), bare.article(), found);
         return found;
+    }
+
+    /** Releases before 0.2.0 had no markup model, so they use the first one. */
+    private static String markupRelease(String release) {
+        return List.of("09d27df", "d938787").contains(release) ? "af170ad8" : release;
     }
 
     private static Article text(String text) {
