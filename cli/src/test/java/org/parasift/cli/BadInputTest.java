@@ -24,22 +24,22 @@ class BadInputTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @Test
     void missingFileIsNamedAndTheOthersAreStillDone() throws IOException {
         Path good = Files.writeString(root.resolve("good.txt"), PROSE);
-        Run run = Run.in(root, "", "classify", root.resolve("none.txt"), good);
+        Run run = Run.linear(root, "", "classify", root.resolve("none.txt"), good);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .isEqualTo("parasift: " + root.resolve("none.txt") + ": no such file\n"
                         + "done      2 records read, 1 failed (no such file); plain text with one paragraph\n");
         assertThat(run.lines()[1]).startsWith("none,,,,,,ERROR,");
-        assertThat(Run.in(root, "", "classify", root.resolve("godo.txt")).err())
+        assertThat(Run.linear(root, "", "classify", root.resolve("godo.txt")).err())
                 .contains("godo.txt: no such file (did you mean " + good + "?)");
         assertThat(run.lines()[2]).startsWith("good,0,0,");
-        assertThat(Run.in(root, "", "clean", root.resolve("none.txt"), good).out())
+        assertThat(Run.linear(root, "", "clean", root.resolve("none.txt"), good).out())
                 .isEqualTo(PROSE);
     }
 
@@ -64,7 +64,7 @@ class BadInputTest {
         bytes[13] = (byte) 0x81;
         Path file = Files.write(root.resolve("latin.txt"), bytes);
         fails(1, "latin.txt:1: byte 0x81 at offset 13 (expected UTF-8", "classify", file);
-        Run lenient = Run.in(root, "", "classify", "--lenient", file);
+        Run lenient = Run.linear(root, "", "classify", "--lenient", file);
         assertThat(lenient.code()).isZero();
         assertThat(lenient.err()).isEqualTo("parasift: 1 malformed sequence replaced by U+FFFD\n");
         assertThat(lenient.out()).contains("\uFFFD");
@@ -74,24 +74,24 @@ class BadInputTest {
     void nulIsNotText() throws IOException {
         Path file = Files.writeString(root.resolve("nul.txt"), "The min\0ister said.\n");
         fails(1, "nul.txt:1: NUL at byte 7 (expected text)", "clean", file);
-        assertThat(Run.in(root, "", "clean", "--lenient", file).code()).isZero();
+        assertThat(Run.linear(root, "", "clean", "--lenient", file).code()).isZero();
     }
 
     @Test
     void byteOrderMarkCrlfAndLoneCrMakeNoDifference() {
         String plain =
-                Run.in(root, "Title here\nOne. \n\nTwo.\n", "classify", "-").out();
+                Run.linear(root, "Title here\nOne. \n\nTwo.\n", "classify", "-").out();
         for (String text : new String[] {
             "\uFEFFTitle here\nOne. \n\nTwo.\n", "Title here\r\nOne. \r\n\r\nTwo.\r\n", "Title here\rOne. \r\rTwo.\r"
         }) {
-            Run run = Run.in(root, text, "classify", "-");
+            Run run = Run.linear(root, text, "classify", "-");
             assertThat(withoutOffsets(run.out())).isEqualTo(withoutOffsets(plain));
         }
     }
 
     @Test
     void anArticleOfOneParagraphIsAnArticle() {
-        Run run = Run.in(root, "Sign up for our newsletter", "classify", "-");
+        Run run = Run.linear(root, "Sign up for our newsletter", "classify", "-");
         assertThat(run.code()).isZero();
         assertThat(run.lines()).hasSize(3);
     }
@@ -105,7 +105,7 @@ class BadInputTest {
             line[i] = words[i % words.length];
         }
         Path file = Files.write(root.resolve("long.txt"), line);
-        Run run = Run.in(root, "", "clean", file);
+        Run run = Run.linear(root, "", "clean", file);
         assertThat(run.code()).isZero();
         Files.delete(file);
     }
@@ -134,7 +134,7 @@ class BadInputTest {
 
     @Test
     void textThatDoesNotMatchItsArticleIsNamed(@TempDir Path other) throws IOException {
-        Run.trained(other);
+        LinearModel.install(other);
         Path labels = other.resolve("seeds/labels.csv");
         Files.writeString(labels, Files.readString(labels).replaceFirst("Iraq won't allow", "Iraq won't permit"));
         Run run = Run.in(other, "", "train");
@@ -144,7 +144,7 @@ class BadInputTest {
 
     @Test
     void unusableModelsEndWith3() throws IOException {
-        byte[] model = Files.readAllBytes(root.resolve("model/parasift.psm"));
+        byte[] model = Files.readAllBytes(LinearModel.file(root));
         Path file = root.resolve("broken.psm");
         Files.write(file, Arrays.copyOf(model, model.length / 2));
         fails(3, "broken.psm: damaged or truncated", "classify", "-m", file, "-");
@@ -173,7 +173,7 @@ class BadInputTest {
 
     @Test
     void aParagraphThatIsNotThereIsSaid() {
-        Run run = Run.in(root, PROSE, "explain", "-", "--paragraph", "7");
+        Run run = Run.linear(root, PROSE, "explain", "-", "--paragraph", "7");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).containsPattern("paragraph 7 of article '.+' \\(expected 0, it has one paragraph\\)");
     }

@@ -32,21 +32,30 @@ class CommandsTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @Test
     void onATerminalTheEndIsCountedWithTheLayout(@TempDir Path root) throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
         String prose =
                 "The minister told reporters in the capital on Tuesday that talks with Iran would go on, and that"
                         + " American troops would leave Iraq by the end of the month.\n";
         Path one = Files.writeString(root.resolve("one.txt"), "Title\n\n" + prose);
-        Run run = Run.on(new Console.Terminal(true, true), root, "", "classify", one, "--to", "text");
+        Run run = Run.on(
+                new Console.Terminal(true, true),
+                root,
+                "",
+                "classify",
+                "-m",
+                LinearModel.file(root),
+                one,
+                "--to",
+                "text");
         assertThat(run.err()).isEqualTo("done      1 record; plain text with blank lines\n");
         assertThat(run.out()).contains("\u001B[32mKEEP\u001B[0m");
         Path two = Files.writeString(root.resolve("two.txt"), "Title\nThe talks go on.\n");
-        Run both = Run.in(root, "", "classify", one, two, "--to", "jsonl");
+        Run both = Run.linear(root, "", "classify", one, two, "--to", "jsonl");
         assertThat(both.err()).isEqualTo("done      2 records; plain text with blank lines 1, bare newlines 1\n");
         assertThat(both.lines()[0]).contains("\"layout\": \"blank-lines\"");
         assertThat(both.lines()[1]).contains("\"layout\": \"bare-newlines\"");
@@ -111,7 +120,7 @@ class CommandsTest {
 
     @Test
     void classifyGivesOneRecordPerParagraphWithTheOffsetsOfItsText() throws IOException {
-        Run run = Run.in(root, "", "classify", "-m", root.resolve("model/parasift.psm"), ARTICLE);
+        Run run = Run.in(root, "", "classify", "-m", LinearModel.file(root), ARTICLE);
         assertThat(run.code()).isZero();
         String text = Files.readString(ARTICLE);
         try (CSVParser csv = CSVFormat.RFC4180
@@ -138,7 +147,7 @@ class CommandsTest {
 
     @Test
     void foldersGiveTheirArticlesSorted() {
-        Run run = Run.in(root, "", "classify", root.resolve("seeds"));
+        Run run = Run.linear(root, "", "classify", root.resolve("seeds"));
         assertThat(run.code()).isZero();
         assertThat(run.lines()).hasSize(1 + 99 + 1);
         assertThat(run.lines()[1]).startsWith("000_");
@@ -147,14 +156,14 @@ class CommandsTest {
 
     @Test
     void standardInputIsAnArticleToo() throws IOException {
-        Run file = Run.in(root, "", "classify", ARTICLE);
-        Run input = Run.in(root, Files.readString(ARTICLE), "classify", "-");
+        Run file = Run.linear(root, "", "classify", ARTICLE);
+        Run input = Run.linear(root, Files.readString(ARTICLE), "classify", "-");
         assertThat(input.out()).isEqualTo(file.out().replace("\n001_2224c2a5299d7cdb,", "\n-,"));
     }
 
     @Test
     void cleanTakesTheSpamOutAndNothingElse() throws IOException {
-        Run run = Run.in(root, "", "clean", ARTICLE);
+        Run run = Run.linear(root, "", "clean", ARTICLE);
         assertThat(run.code()).isZero();
         assertThat(run.out()).doesNotContain("Walmart says", "Former wrestler").startsWith("USA orders personnel");
         assertThat(Files.readString(ARTICLE)).contains("Walmart says", "Former wrestler");
@@ -165,14 +174,14 @@ class CommandsTest {
 
     @Test
     void crlfAndByteOrderMarkStay() {
-        Run run =
-                Run.in(root, "\uFEFFThe minister said on Tuesday that talks with Iran would go on.\r\n", "clean", "-");
+        Run run = Run.linear(
+                root, "\uFEFFThe minister said on Tuesday that talks with Iran would go on.\r\n", "clean", "-");
         assertThat(run.out()).isEqualTo("\uFEFFThe minister said on Tuesday that talks with Iran would go on.\r\n");
     }
 
     @Test
     void explainedContributionsAddUpToTheScore() {
-        Run run = Run.in(root, "", "explain", ARTICLE, "--paragraph", 20, "--reasons", 5);
+        Run run = Run.linear(root, "", "explain", ARTICLE, "--paragraph", 20, "--reasons", 5);
         assertThat(run.code()).isZero();
         double sum = 0;
         double score = Double.NaN;
@@ -197,7 +206,7 @@ class CommandsTest {
 
     @Test
     void inspectShowsWhatIsInTheModel() {
-        Run run = Run.in(root, "", "inspect", root.resolve("model/parasift.psm"));
+        Run run = Run.in(root, "", "inspect", LinearModel.file(root));
         assertThat(run.code()).isZero();
         assertThat(run.out())
                 .contains(
@@ -207,13 +216,13 @@ class CommandsTest {
     @Test
     void evaluateScoresAnyLabelledCsv() throws IOException {
         Path json = root.resolve("scores.json");
-        Run run = Run.in(root, "", "evaluate", root.resolve("seeds/labels.csv"), "--json", json);
+        Run run = Run.linear(root, "", "evaluate", root.resolve("seeds/labels.csv"), "--json", json);
         assertThat(run.code()).isZero();
         assertThat(run.out()).contains("5 articles, 99 paragraphs scored", "two-line rule");
         JsonNode scores = JSON.readTree(json.toFile());
         assertThat(scores.path("labels")).extracting(JsonNode::asText).containsExactly("on-topic", "spam");
         // The model was trained on these rows and separates them, so the errors follow from the winning probabilities.
-        double[] doubt = Run.in(root, "", "classify", root.resolve("seeds/labels.csv"))
+        double[] doubt = Run.linear(root, "", "classify", root.resolve("seeds/labels.csv"))
                 .out()
                 .lines()
                 .skip(1)
@@ -239,7 +248,7 @@ class CommandsTest {
                         .path("accuracy")
                         .asDouble())
                 .isGreaterThan(0.9);
-        Run toOut = Run.in(root, "", "evaluate", root.resolve("seeds/labels.csv"), "--json", "-");
+        Run toOut = Run.linear(root, "", "evaluate", root.resolve("seeds/labels.csv"), "--json", "-");
         assertThat(toOut.out()).isEqualTo(Files.readString(json));
     }
 
@@ -295,10 +304,10 @@ class CommandsTest {
     @Test
     void outputIsTheSameInAnyLocale() {
         Locale usual = Locale.getDefault();
-        Run first = Run.in(root, "", "classify", ARTICLE);
+        Run first = Run.linear(root, "", "classify", ARTICLE);
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
-            assertThat(Run.in(root, "", "classify", ARTICLE).out()).isEqualTo(first.out());
+            assertThat(Run.linear(root, "", "classify", ARTICLE).out()).isEqualTo(first.out());
         } finally {
             Locale.setDefault(usual);
         }

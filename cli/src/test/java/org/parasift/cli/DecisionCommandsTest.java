@@ -29,8 +29,8 @@ class DecisionCommandsTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
-        model = root.resolve("model/parasift.psm");
+        LinearModel.install(root);
+        model = LinearModel.file(root);
     }
 
     private static final List<String> STORY = List.of(
@@ -163,9 +163,9 @@ class DecisionCommandsTest {
     @Test
     void tuneTakesOneGoalAndSaysWhatItExpects() throws IOException {
         assertThat(Run.in(root, "", "tune", Run.SEEDS, "-m", model).code()).isEqualTo(ExitCode.WRONG_USAGE);
-        Run both = Run.in(root, "", "tune", Run.SEEDS, "--min-kept", "0.9", "--cost", "fp=1,fn=1");
+        Run both = Run.linear(root, "", "tune", Run.SEEDS, "--min-kept", "0.9", "--cost", "fp=1,fn=1");
         assertThat(both.code()).isEqualTo(ExitCode.WRONG_USAGE);
-        Run cost = Run.in(root, "", "tune", Run.SEEDS, "--cost", "fp=1");
+        Run cost = Run.linear(root, "", "tune", Run.SEEDS, "--cost", "fp=1");
         assertThat(cost.code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(cost.err()).contains("as fp=20,fn=1");
         Run good = Run.in(root, "", "tune", fresh(20), "-m", model, "--cost", "fp=20,fn=1");

@@ -32,21 +32,22 @@ class FileProblemsTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @Test
     void anOutputWithASlashIsAFolderThatIsMade() throws IOException {
         Path article = Files.writeString(folder.resolve("a.txt"), PROSE);
-        assertThat(Run.in(root, "", "classify", article, "-o", folder + "/new/out/")
+        assertThat(Run.linear(root, "", "classify", article, "-o", folder + "/new/out/")
                         .code())
                 .isZero();
         assertThat(folder.resolve("new/out/classify.csv")).content().contains("\na,0,0,");
-        assertThat(Run.in(root, "", "classify", article, "--to", "labels", "-o", folder + "/new/out/")
+        assertThat(Run.linear(root, "", "classify", article, "--to", "labels", "-o", folder + "/new/out/")
                         .code())
                 .isZero();
         assertThat(folder.resolve("new/out/classify.txt")).content().hasLineCount(1);
-        assertThat(Run.in(root, "", "clean", article, "-o", folder + "/clean/").code())
+        assertThat(Run.linear(root, "", "clean", article, "-o", folder + "/clean/")
+                        .code())
                 .isZero();
         assertThat(folder.resolve("clean/a.txt")).hasContent(PROSE);
         assertThat(Run.in(root, "", "train", root.resolve("seeds"), "-o", folder + "/models/")
@@ -54,7 +55,7 @@ class FileProblemsTest {
                 .isZero();
         assertThat(folder.resolve("models/parasift.psm")).exists();
         String scores = folder + "/scores/";
-        assertThat(Run.in(root, "", "evaluate", root.resolve("seeds"), "--report", scores, "--json", scores)
+        assertThat(Run.linear(root, "", "evaluate", root.resolve("seeds"), "--report", scores, "--json", scores)
                         .code())
                 .isZero();
         assertThat(folder.resolve("scores/report.html")).exists();
@@ -63,7 +64,7 @@ class FileProblemsTest {
 
     @Test
     void aMissingFolderIsNamed() {
-        Run run = Run.in(root, PROSE, "classify", "-", "-o", folder.resolve("nowhere/out.csv"));
+        Run run = Run.linear(root, PROSE, "classify", "-", "-o", folder.resolve("nowhere/out.csv"));
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(run.err()).contains("no folder " + folder.resolve("nowhere"));
     }
@@ -81,7 +82,7 @@ class FileProblemsTest {
     void aFileThatIsNotWhatItIsCalledIsSaid(String name, String content, String message) throws IOException {
         Path file = Files.writeString(folder.resolve(name), content.replace('␊', '\n'));
         Path next = Files.writeString(folder.resolve("next.txt"), PROSE);
-        Run run = Run.in(root, "", "classify", file, next);
+        Run run = Run.linear(root, "", "classify", file, next);
         assertThat(run.code()).as(run.out()).isEqualTo(1);
         assertThat(run.err().lines().findFirst().orElseThrow())
                 .startsWith("parasift: ")
@@ -94,9 +95,9 @@ class FileProblemsTest {
     @Test
     void theFormatThatIsNamedIsBelieved() throws IOException {
         Path page = Files.writeString(folder.resolve("page.txt"), "<html><p>The talks go on.</html>");
-        assertThat(Run.in(root, "", "classify", page, "--from", "html").lines()[1])
+        assertThat(Run.linear(root, "", "classify", page, "--from", "html").lines()[1])
                 .endsWith(",The talks go on.");
-        assertThat(Run.in(root, "", "classify", page, "--from", "text").lines()[1])
+        assertThat(Run.linear(root, "", "classify", page, "--from", "text").lines()[1])
                 .endsWith(",<html><p>The talks go on.</html>");
     }
 
@@ -115,9 +116,7 @@ class FileProblemsTest {
                         return super.read(into, from, length);
                     }
                 },
-                "classify",
-                "-",
-                in);
+                LinearModel.addOption(root, "classify", "-", in));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("b.txt: no such file", "3 records read, 1 failed");
         assertThat(run.lines()[1]).startsWith("-,0,");
@@ -137,7 +136,7 @@ class FileProblemsTest {
             {"evaluate", root.resolve("seeds"), "--json", full},
             {"evaluate", root.resolve("seeds"), "--report", full}
         }) {
-            Run run = Run.in(root, PROSE, args);
+            Run run = Run.linear(root, PROSE, args);
             assertThat(run.code()).as(args[0] + run.err()).isEqualTo(1);
             assertThat(run.err())
                     .contains("parasift: /dev/full: No space left on device")
@@ -153,10 +152,11 @@ class FileProblemsTest {
     void devicesStayDevicesAndLinksStayLinks() throws IOException {
         Path nothing = Path.of("/dev/null");
         assumeTrue(Files.exists(nothing), "needs /dev/null");
-        assertThat(Run.in(root, PROSE, "classify", "-", "-o", nothing).code()).isZero();
-        assertThat(Run.in(root, PROSE, "clean", "-", "--removed", nothing).code())
+        assertThat(Run.linear(root, PROSE, "classify", "-", "-o", nothing).code())
                 .isZero();
-        assertThat(Run.in(root, "", "tune", root.resolve("seeds"), "--anyway", "--cost", "fp=1,fn=1", "-o", nothing)
+        assertThat(Run.linear(root, PROSE, "clean", "-", "--removed", nothing).code())
+                .isZero();
+        assertThat(Run.linear(root, "", "tune", root.resolve("seeds"), "--anyway", "--cost", "fp=1,fn=1", "-o", nothing)
                         .code())
                 .isZero();
         assertThat(Run.in(root, "", "train", "-o", nothing).code()).isEqualTo(ExitCode.WRONG_USAGE);
@@ -164,7 +164,7 @@ class FileProblemsTest {
         assertThat(Path.of("/dev/null.partial")).doesNotExist();
         Path file = Files.writeString(folder.resolve("file"), "before");
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
-        assertThat(Run.in(root, PROSE, "clean", "-", "-o", link).code()).isZero();
+        assertThat(Run.linear(root, PROSE, "clean", "-", "-o", link).code()).isZero();
         assertThat(Files.isSymbolicLink(link)).isTrue();
         assertThat(file).hasContent(PROSE.strip());
     }
@@ -197,14 +197,14 @@ class FileProblemsTest {
 
     @Test
     void aFolderThatIsNotThereOrNoFolderIsSaid() throws IOException {
-        Run run = Run.in(root, PROSE, "classify", "-", "-o", folder.resolve("none/x.csv"));
+        Run run = Run.linear(root, PROSE, "classify", "-", "-o", folder.resolve("none/x.csv"));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("none/x.csv: ").hasLineCount(1);
         Path file = Files.writeString(folder.resolve("file"), "x");
-        Run under = Run.in(root, PROSE, "clean", "-", "--out-dir", file);
+        Run under = Run.linear(root, PROSE, "clean", "-", "--out-dir", file);
         assertThat(under.code()).isEqualTo(1);
         assertThat(under.err()).doesNotContain("Exception").hasLineCount(1);
-        Run over = Run.in(root, PROSE, "clean", "-", "-o", folder);
+        Run over = Run.linear(root, PROSE, "clean", "-", "-o", folder);
         assertThat(over.code()).isEqualTo(1);
         assertThat(over.err()).contains("a folder (expected a file name)").hasLineCount(1);
         Run model = Run.in(root, "", "train", "-o", folder);
@@ -218,19 +218,19 @@ class FileProblemsTest {
         try (FileChannel other = FileChannel.open(
                 folder.resolve("same.csv.partial"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
             assertThat(other.tryLock()).isNotNull();
-            Run run = Run.in(root, PROSE, "classify", "-", "-o", out);
+            Run run = Run.linear(root, PROSE, "classify", "-", "-o", out);
             assertThat(run.code()).isEqualTo(1);
             assertThat(run.err())
                     .contains("same.csv: another run is writing it")
                     .hasLineCount(1);
         }
         try (OutputFolder other = OutputFolder.open(folder.resolve("dir"), ".txt")) {
-            Run run = Run.in(root, PROSE, "clean", "-", "--out-dir", folder.resolve("dir"));
+            Run run = Run.linear(root, PROSE, "clean", "-", "--out-dir", folder.resolve("dir"));
             assertThat(run.code()).isEqualTo(1);
             assertThat(run.err()).contains("dir: another run is writing it").hasLineCount(1);
             assertThat(other.has("-.txt")).isFalse();
         }
-        assertThat(Run.in(root, PROSE, "clean", "-", "--out-dir", folder.resolve("dir"))
+        assertThat(Run.linear(root, PROSE, "clean", "-", "--out-dir", folder.resolve("dir"))
                         .code())
                 .isZero();
     }
@@ -243,7 +243,7 @@ class FileProblemsTest {
             {"id":"b","text":"The talks ended."}
             """);
         Path out = folder.resolve("d");
-        Run run = Run.in(root, "", "clean", twice, "--out-dir", out);
+        Run run = Run.linear(root, "", "clean", twice, "--out-dir", out);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("a.txt: two records have this name", "3 records read, 1 failed");
         assertThat(out.resolve("a.txt")).hasContent("The talks go on.");
@@ -255,7 +255,7 @@ class FileProblemsTest {
         Path in = Files.createDirectory(folder.resolve("in"));
         Files.writeString(in.resolve("a.txt"), PROSE);
         Files.writeString(in.resolve("b.txt"), PROSE + PROSE);
-        Run run = Run.in(root, "", "explain", in, "-p", "1");
+        Run run = Run.linear(root, "", "explain", in, "-p", "1");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .contains("a.txt: paragraph 1 of article 'a' (expected 0, it has one paragraph)")
@@ -271,7 +271,7 @@ class FileProblemsTest {
         String records = record.replace('N', '0') + record.replace('N', '1');
         Path in = Files.writeString(folder.resolve("long.jsonl"), records);
         Path out = folder.resolve("long");
-        assertThat(Run.in(root, "", "clean", in, "--out-dir", out).code()).isZero();
+        assertThat(Run.linear(root, "", "clean", in, "--out-dir", out).code()).isZero();
         assertThat(out).isDirectoryContaining(file -> file.toString().endsWith(".txt"));
         assertThat(out.toFile().list()).hasSize(2);
     }

@@ -33,7 +33,7 @@ class FormatsTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @BeforeEach
@@ -46,7 +46,7 @@ class FormatsTest {
         String odd = "{ \"id\":\"a\\u0031\", \"n\": 1.50E+2, \"text\" : \"" + PROSE + "\\n\\n" + SPAM + "\\n" + SPAM
                 + "\\n\", \"z\":[1, {\"text\":\"inner\"}], \"big\":12345678901234567890 }";
         Path file = Files.writeString(folder.resolve("in.jsonl"), odd + "\r\n\n{\"text\":\"" + PROSE + "\"}");
-        Run run = Run.in(root, "", "clean", file, "--to", "jsonl");
+        Run run = Run.linear(root, "", "clean", file, "--to", "jsonl");
         assertThat(run.code()).as(run.err()).isZero();
         String[] lines = run.lines();
         assertThat(lines).hasSize(3);
@@ -66,7 +66,7 @@ class FormatsTest {
                 folder.resolve("in.jsonl"),
                 "{\"text\":\"" + PROSE + "\"}\n{\"text\": nope}\n[1]\n{\"title\":\"x\"}\n{\"text\":7}\n{\"text\":\""
                         + PROSE + "\"}\n");
-        Run run = Run.in(root, "", "classify", file, "--to", "jsonl");
+        Run run = Run.linear(root, "", "classify", file, "--to", "jsonl");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.lines()).hasSize(7);
         String[] status = {"ok", "error", "error", "error", "error", "ok"};
@@ -87,8 +87,8 @@ class FormatsTest {
                                 .isEqualTo(
                                         "done      6 records read, 4 failed (1 × broken JSON, 1 × field 'text' is not a"
                                                 + " string, 1 × no field 'text', 1 × not a JSON object)"));
-        assertThat(Run.in(root, "", "classify", file, "--lenient").code()).isZero();
-        Run other = Run.in(
+        assertThat(Run.linear(root, "", "classify", file, "--lenient").code()).isZero();
+        Run other = Run.linear(
                 root,
                 "{\"body\":\"" + PROSE + "\",\"url\":\"u1\"}",
                 "classify",
@@ -108,7 +108,7 @@ class FormatsTest {
                 + "<h1>Talks  go\non</h1><p>One <b>bo</b>ld.<br>Two.</p><div hidden>never</div>"
                 + "<div style='display: none'>never</div><ul><li>Item<li>Other</ul><!-- no -->";
         Path file = Files.writeString(folder.resolve("p.html"), page);
-        Run run = Run.in(root, "", "classify", file);
+        Run run = Run.linear(root, "", "classify", file);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(Arrays.stream(run.lines())
                         .skip(1)
@@ -121,7 +121,7 @@ class FormatsTest {
     void pagesNested100000DeepDoNotBreakAnything() throws IOException {
         Path file = Files.writeString(
                 folder.resolve("deep.html"), "<div>".repeat(100_000) + PROSE + "</div>".repeat(100_000));
-        Run run = Run.in(root, "", "clean", file);
+        Run run = Run.linear(root, "", "clean", file);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.out()).isEqualTo(PROSE + "\n");
     }
@@ -152,7 +152,7 @@ class FormatsTest {
                 record("conversion", "http://a.example/2", "text/plain", PROSE + "\n" + SPAM + "\n", 0));
         for (String name : new String[] {"c.warc", "c.warc.gz"}) {
             Path file = Files.write(folder.resolve(name), name.endsWith("gz") ? gzip(warc) : warc);
-            Run run = Run.in(root, "", "classify", file);
+            Run run = Run.linear(root, "", "classify", file);
             assertThat(run.code()).as(run.err()).isZero();
             assertThat(run.lines()).hasSize(5);
             assertThat(run.lines()[1]).startsWith("http://a.example/1,0,0,").endsWith(PROSE);
@@ -166,7 +166,7 @@ class FormatsTest {
         byte[] lying = record("conversion", "http://a.example/2", "text/plain", PROSE, 1000);
         Path file = Files.write(folder.resolve("c.wet"), concat(good, lying));
         Path next = Files.writeString(folder.resolve("d.txt"), PROSE);
-        Run run = Run.in(root, "", "classify", file, next);
+        Run run = Run.linear(root, "", "classify", file, next);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.lines()[1]).startsWith("http://a.example/1,0,");
         assertThat(run.lines()[2]).startsWith("http://a.example/2,,,,,,ERROR,");
@@ -182,7 +182,7 @@ class FormatsTest {
     void aLengthThatIsTooSmallIsFoundWhereTheNextRecordShouldBegin() throws IOException {
         byte[] good = record("conversion", "http://a.example/1", "text/plain", PROSE, 0);
         byte[] lying = record("conversion", "http://a.example/2", "text/plain", PROSE + PROSE, -PROSE.length());
-        Run run = Run.in(root, "", "classify", Files.write(folder.resolve("c.wet"), concat(good, lying, good)));
+        Run run = Run.linear(root, "", "classify", Files.write(folder.resolve("c.wet"), concat(good, lying, good)));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.lines()[2]).startsWith("http://a.example/2,,,,,,ERROR,");
         assertThat(run.lines()[3]).startsWith("http://a.example/1,0,");
@@ -195,15 +195,15 @@ class FormatsTest {
     @Test
     void gzipIsUnpackedWhateverTheName() throws IOException {
         Path file = Files.write(folder.resolve("a.txt.gz"), gzip(article.getBytes(StandardCharsets.UTF_8)));
-        assertThat(Run.in(root, "", "clean", file).out())
-                .isEqualTo(Run.in(root, article, "clean", "-").out());
+        assertThat(Run.linear(root, "", "clean", file).out())
+                .isEqualTo(Run.linear(root, article, "clean", "-").out());
         Path wrong = Files.copy(file, folder.resolve("a.txt"));
-        assertThat(Run.in(root, "", "clean", wrong).out())
-                .isEqualTo(Run.in(root, article, "clean", "-").out());
+        assertThat(Run.linear(root, "", "clean", wrong).out())
+                .isEqualTo(Run.linear(root, article, "clean", "-").out());
         Path truncated = Files.write(folder.resolve("t.txt.gz"), Arrays.copyOf(Files.readAllBytes(file), 300));
-        assertThat(Run.in(root, "", "clean", truncated).err()).contains("t.txt.gz: truncated gzip");
+        assertThat(Run.linear(root, "", "clean", truncated).err()).contains("t.txt.gz: truncated gzip");
         Path none = Files.writeString(folder.resolve("n.txt.gz"), PROSE);
-        assertThat(Run.in(root, "", "clean", none).out()).isEqualTo(PROSE);
+        assertThat(Run.linear(root, "", "clean", none).out()).isEqualTo(PROSE);
     }
 
     @Test
@@ -216,15 +216,16 @@ class FormatsTest {
                 out.write(zeros);
             }
         }
-        Run run = Run.in(root, "", "clean", bomb);
+        Run run = Run.linear(root, "", "clean", bomb);
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .contains("b.txt.gz: decompresses to more than 200 times its size")
                 .hasLineCount(2);
-        assertThat(Run.in(root, "", "clean", bomb, "--largest-ratio", "2000", "--largest-record", "1m")
+        assertThat(Run.linear(root, "", "clean", bomb, "--largest-ratio", "2000", "--largest-record", "1m")
                         .err())
                 .contains("a record of more than 1048576 bytes");
-        assertThat(Run.in(root, "", "clean", bomb, "--largest-record", "much").code())
+        assertThat(Run.linear(root, "", "clean", bomb, "--largest-record", "much")
+                        .code())
                 .isEqualTo(2);
     }
 
@@ -233,14 +234,15 @@ class FormatsTest {
         String lines =
                 "{\"text\":\"" + PROSE + "\"}\n{\"text\":\"" + PROSE.repeat(30) + "\"}\n{\"text\":\"" + PROSE + "\"}\n";
         Path file = Files.writeString(folder.resolve("in.jsonl"), lines);
-        Run run = Run.in(root, "", "classify", file, "--largest-record", "1k");
+        Run run = Run.linear(root, "", "classify", file, "--largest-record", "1k");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("in.jsonl:2: a record of more than 1024 bytes", "3 records read, 1 failed");
         assertThat(run.lines()[3]).startsWith("in:3,0,");
         byte[] crawl = concat(
                 record("conversion", "http://a.example/1", "text/plain", PROSE.repeat(30), 0),
                 record("conversion", "http://a.example/2", "text/plain", PROSE, 0));
-        Run pages = Run.in(root, "", "classify", Files.write(folder.resolve("c.wet"), crawl), "--largest-record", "1k");
+        Run pages =
+                Run.linear(root, "", "classify", Files.write(folder.resolve("c.wet"), crawl), "--largest-record", "1k");
         assertThat(pages.code()).isEqualTo(1);
         assertThat(pages.lines()[1]).startsWith("http://a.example/1,,,,,,ERROR,");
         assertThat(pages.lines()[2]).startsWith("http://a.example/2,0,");
@@ -256,9 +258,9 @@ class FormatsTest {
                                     : "{\"id\":\"" + i + "\",\"text\":\"" + PROSE + "\\n" + SPAM + " " + i + "\"}")
                     .append('\n');
         }
-        Run one = Run.in(root, lines.toString(), "classify", "--from", "jsonl", "--to", "jsonl", "-");
-        Run many =
-                Run.in(root, lines.toString(), "classify", "--from", "jsonl", "--to", "jsonl", "--threads", "5", "-");
+        Run one = Run.linear(root, lines.toString(), "classify", "--from", "jsonl", "--to", "jsonl", "-");
+        Run many = Run.linear(
+                root, lines.toString(), "classify", "--from", "jsonl", "--to", "jsonl", "--threads", "5", "-");
         assertThat(many).isEqualTo(one);
         assertThat(one.lines()).hasSize(301);
     }
@@ -266,14 +268,14 @@ class FormatsTest {
     @Test
     void spreadsheetsRunNothingOnRequest() throws IOException {
         Path file = Files.writeString(folder.resolve("s.txt"), "=1+1\n" + PROSE + "\n@x\n-y\n+z\n");
-        Run run = Run.in(root, "", "classify", "--csv-safe", file);
+        Run run = Run.linear(root, "", "classify", "--csv-safe", file);
         assertThat(run.out()).contains(",'=1+1\n", ",'@x\n", ",'-y\n", ",'+z\n").contains("," + PROSE + "\n");
-        assertThat(Run.in(root, "", "classify", file).out()).contains(",=1+1\n");
+        assertThat(Run.linear(root, "", "classify", file).out()).contains(",=1+1\n");
     }
 
     @Test
     void textForPeopleIsAligned() {
-        Run run = Run.in(root, PROSE + "\n\n" + SPAM + "\n", "classify", "--to", "text", "-");
+        Run run = Run.linear(root, PROSE + "\n\n" + SPAM + "\n", "classify", "--to", "text", "-");
         assertThat(run.lines()[0]).isEqualTo("-  (blank lines)");
         assertThat(run.lines()[1]).startsWith("    0  KEEP    on-topic  ").endsWith(PROSE);
     }

@@ -32,7 +32,7 @@ class GrowthTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @ParameterizedTest(name = "{0}: {1}")
@@ -77,7 +77,7 @@ class GrowthTest {
         String repeated = unit.replace('␊', '\n').replace('␠', ' ');
         String text = BEGINNINGS.getOrDefault(format, "") + repeated.repeat(SIZE / repeated.length());
         Run run = assertTimeoutPreemptively(
-                LIMIT, () -> Run.in(root, text, "clean", "-", "--from", format, "--threads", 1));
+                LIMIT, () -> Run.linear(root, text, "clean", "-", "--from", format, "--threads", 1));
         assertThat(run.code()).as(run.err()).isBetween(0, 1);
         assertThat(run.err()).doesNotContain("fault of the program", "out of memory");
     }

@@ -25,7 +25,7 @@ class LinesTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @Test
@@ -41,7 +41,7 @@ class LinesTest {
             lines.append(name ? "Walmart\r\n" : "said.\n");
         }
         Path file = Files.writeString(folder.resolve("texts.txt"), lines);
-        Run csv = Run.in(root, "", "classify", file, "--from", "lines");
+        Run csv = Run.linear(root, "", "classify", file, "--from", "lines");
         List<String> expected =
                 csv.out().lines().skip(1).map(line -> line.split(",", 6)[4]).toList();
         Run labels = labels(file);
@@ -79,7 +79,7 @@ class LinesTest {
         assertThat(lenient.code()).isZero();
         assertThat(lenient.err()).contains("2 malformed sequences replaced");
         assertThat(lenient.out().lines().filter("ERROR"::equals)).hasSize(2);
-        Run jsonl = Run.in(root, "", "classify", file, "--from", "lines", "--to", "jsonl");
+        Run jsonl = Run.linear(root, "", "classify", file, "--from", "lines", "--to", "jsonl");
         assertThat(jsonl.out().lines()).hasSize(6);
         assertThat(jsonl.err()).isEqualTo(labels(file).err());
         assertThat(jsonl.err())
@@ -92,7 +92,7 @@ class LinesTest {
                 folder.resolve("west.txt"), "Follow us\nA café in Paris\n", StandardCharsets.ISO_8859_1);
         assertThat(labels(file).err()).contains("read as windows-1252");
         for (String to : List.of("labels", "jsonl")) {
-            Run given = Run.in(root, "", "classify", file, "--from", "lines", "--to", to, "--encoding", "utf-8");
+            Run given = Run.linear(root, "", "classify", file, "--from", "lines", "--to", to, "--encoding", "utf-8");
             assertThat(given.code()).isEqualTo(1);
             assertThat(given.err()).contains("west.txt:2").contains("byte 0xE9 at offset 5 (expected UTF-8)");
         }
@@ -114,7 +114,7 @@ class LinesTest {
                         "large.txt:2: a record of more",
                         "large.txt:4: a record of more",
                         "large.txt:6: a record of more");
-        Run records = Run.in(root, "", "classify", file, "--from", "lines", "--largest-record", "1k");
+        Run records = Run.linear(root, "", "classify", file, "--from", "lines", "--largest-record", "1k");
         assertThat(records.lines()[4]).startsWith("large:4,,,,,,ERROR,");
         assertThat(records.err()).isEqualTo(run.err());
         assertThat(labels(file).code()).isZero();
@@ -129,7 +129,7 @@ class LinesTest {
         Path file = Files.write(folder.resolve("texts.gz"), packed.toByteArray());
         String labels = labels(file).out();
         assertThat(labels.lines()).hasSize(2);
-        Run standard = Run.in(
+        Run standard = Run.linear(
                 root,
                 "Follow us\nTalks went on on Tuesday, the minister said.\n",
                 "classify",
@@ -140,7 +140,7 @@ class LinesTest {
                 "-");
         assertThat(standard.out()).isEqualTo(labels);
         Path article = Run.SEEDS.resolve("001_2224c2a5299d7cdb.txt");
-        Run paragraphs = Run.in(root, "", "classify", article, "--to", "labels");
+        Run paragraphs = Run.linear(root, "", "classify", article, "--to", "labels");
         assertThat(paragraphs.out().lines()).hasSize(21).contains("spam", "on-topic");
         assertThat(labels(folder.resolve("none.txt")).out()).isEqualTo("ERROR\n");
     }
@@ -148,6 +148,6 @@ class LinesTest {
     private static Run labels(Object file, Object... more) {
         List<Object> args = new ArrayList<>(List.of("classify", file, "--from", "lines", "--to", "labels"));
         args.addAll(List.of(more));
-        return Run.in(root, "", args.toArray());
+        return Run.linear(root, "", args.toArray());
     }
 }

@@ -50,7 +50,7 @@ class NothingLostTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     /** Never blank: a blank file has no paragraph, which is told, and comes back as nothing. */
@@ -78,7 +78,7 @@ class NothingLostTest {
                 clean.add(Files.writeString(in.resolve(i + ".txt"), text));
                 all.append(text);
             }
-            Run cleaned = Run.in(root, "", clean.toArray());
+            Run cleaned = Run.linear(root, "", clean.toArray());
             Run restored = Run.in(root, cleaned.out(), "restore", "-", "--removed", removed);
             assertThat(restored.out())
                     .as("threads %d, round %d: %s %s", threads, round, cleaned.err(), restored.err())
@@ -99,7 +99,7 @@ class NothingLostTest {
                         .append(i + 1 < records || random.nextBoolean() ? "\n" : "");
             }
             Path removed = folder.resolve("removed" + round);
-            Run cleaned = Run.in(
+            Run cleaned = Run.linear(
                     root,
                     lines.toString(),
                     "clean",

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,14 +31,16 @@ class PhrasesTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     private static String clean(Object... options) {
-        Object[] args = new Object[options.length + 2];
-        args[0] = "clean";
-        args[1] = "-";
-        System.arraycopy(options, 0, args, 2, options.length);
+        return cleanWith(LinearModel.file(root), options);
+    }
+
+    private static String cleanWith(Path model, Object... options) {
+        Object[] args = Stream.concat(Stream.of("clean", "-", "-m", model), Stream.of(options))
+                .toArray();
         Run run = Run.in(root, ARTICLE, args);
         assertThat(run.code()).as(run.err()).isZero();
         return run.out();
@@ -64,10 +67,10 @@ class PhrasesTest {
         Path keep = Files.writeString(root.resolve("keep.txt"), "\uFEFFfollow us on\n");
         assertThat(clean("--drop-file", drop, "--keep-file", keep)).isEqualTo(lines(STORY, LAST, FOLLOW));
         Path wrong = Files.writeString(root.resolve("wrong.txt"), "good\n***\n");
-        Run run = Run.in(root, ARTICLE, "clean", "-", "--drop-file", wrong);
+        Run run = Run.linear(root, ARTICLE, "clean", "-", "--drop-file", wrong);
         assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(run.err()).contains(wrong + ":2: '***' (expected a phrase with a word)");
-        Run none = Run.in(root, ARTICLE, "clean", "-", "--drop", "...");
+        Run none = Run.linear(root, ARTICLE, "clean", "-", "--drop", "...");
         assertThat(none.code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(none.err()).contains("'...' has no word");
     }
@@ -106,7 +109,7 @@ class PhrasesTest {
 
     @Test
     void linesHaveLabelsByPhrasesToo() {
-        Run run = Run.in(root, ARTICLE, "classify", "-", "--from", "lines", "--to", "labels", "--drop", "treaty");
+        Run run = Run.linear(root, ARTICLE, "classify", "-", "--from", "lines", "--to", "labels", "--drop", "treaty");
         assertThat(run.out().lines()).hasSize(4).first().isEqualTo("spam");
     }
 
@@ -117,7 +120,7 @@ class PhrasesTest {
         assertThat(none.code()).isEqualTo(ExitCode.UNUSABLE_MODEL);
         assertThat(none.out()).isEmpty();
         assertThat(none.err()).contains("the model has no label spam, so it can remove nothing", "sport, world");
-        assertThat(clean("-m", topics, "--drop", "follow us")).isEqualTo(lines(STORY, MORE, LAST));
+        assertThat(cleanWith(topics, "--drop", "follow us")).isEqualTo(lines(STORY, MORE, LAST));
     }
 
     private static String lines(String... lines) {
@@ -126,6 +129,6 @@ class PhrasesTest {
 
     private static String classify(String to, Object... rules) {
         Object[] args = {"classify", "-", "--to", to, rules[0], rules[1], rules[2], rules[3]};
-        return Run.in(root, ARTICLE, args).out();
+        return Run.linear(root, ARTICLE, args).out();
     }
 }

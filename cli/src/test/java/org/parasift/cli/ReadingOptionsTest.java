@@ -30,31 +30,31 @@ class ReadingOptionsTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
         table = Files.writeString(root.resolve("table.txt"), ROWS);
     }
 
     private static Run run(String verb, String more) {
-        String words = verb + " " + table + " --text-column body --label-column topic --from csv" + more;
+        String words = verb.replace("MODEL", LinearModel.file(root).toString()) + " " + table
+                + " --text-column body --label-column topic --from csv" + more;
         return Run.in(root, "", (Object[]) words.split(" ", -1));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"evaluate", "tune --cost fp=1,fn=1", "compare model/parasift.psm built-in"})
+    @ValueSource(strings = {"evaluate -m MODEL", "tune -m MODEL --cost fp=1,fn=1", "compare MODEL built-in"})
     void labelledRowsThatAreNoneAreCountedOrRefused(String verb) {
-        String from = verb.replace("model/", root + "/model/");
-        Run counted = run(from, "");
+        Run counted = run(verb, "");
         assertThat(counted.code()).as(counted.err()).isZero();
         assertThat(counted.err())
                 .contains("table.txt:3: no label, skipped", "table.txt:5: a blank text, skipped")
                 .endsWith("done      6 records read, 2 skipped (1 × a blank text, 1 × no label)\n");
-        Run strict = run(from, " --strict");
+        Run strict = run(verb, " --strict");
         assertThat(strict.code()).isEqualTo(1);
         assertThat(strict.err()).contains("table.txt:3: no label").hasLineCount(1);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"classify", "clean", "explain"})
+    @ValueSource(strings = {"classify -m MODEL", "clean -m MODEL", "explain -m MODEL"})
     void otherRowsThatAreNoneFailOrEndTheRun(String verb) {
         Run counted = run(verb, "");
         assertThat(counted.code()).isEqualTo(1);
@@ -69,23 +69,23 @@ class ReadingOptionsTest {
         Path file = Files.writeString(
                 root.resolve("large.csv"),
                 "label,text\nspam,Follow us\nspam," + "x".repeat(2000) + "\nspam,Share this\n");
-        Run refused = Run.in(root, "", "evaluate", file, "--largest-record", "1k");
+        Run refused = Run.linear(root, "", "evaluate", file, "--largest-record", "1k");
         assertThat(refused.code()).isEqualTo(1);
         assertThat(refused.err()).contains("large.csv:3: a record of more than 1024 bytes (see --largest-record)");
-        Run lenient = Run.in(root, "", "evaluate", file, "--largest-record", "1k", "--lenient");
+        Run lenient = Run.linear(root, "", "evaluate", file, "--largest-record", "1k", "--lenient");
         assertThat(lenient.out()).contains("2 texts scored");
     }
 
     @Test
     void aMistypedFileGetsTheLikelyOne() {
-        Run run = Run.in(root, "", "evaluate", root.resolve("tabel.txt"));
+        Run run = Run.linear(root, "", "evaluate", root.resolve("tabel.txt"));
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).contains("tabel.txt: no such file (did you mean " + table + "?)");
     }
 
     @Test
     void aFormatWithoutLabelsIsRefused() {
-        Run run = Run.in(root, "", "evaluate", table, "--from", "html");
+        Run run = Run.linear(root, "", "evaluate", table, "--from", "html");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err())
                 .contains("--from HTML (expected csv, tsv, jsonl, xlsx or parquet; omit --from for fastText)");

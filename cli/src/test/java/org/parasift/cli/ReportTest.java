@@ -15,7 +15,7 @@ class ReportTest {
 
     @Test
     void thePageIsSelfContainedAndShowsEverything() throws Exception {
-        Run.trained(root);
+        LinearModel.install(root);
         Path file = root.resolve("pages/report.html");
         Run run = Run.in(root, "", "train", "--report", file);
         assertThat(run.code()).as(run.err()).isZero();
@@ -37,13 +37,13 @@ class ReportTest {
 
     @Test
     void everyTextIsEscapedAndNoFolderNamed() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
         Path csv = Files.writeString(
                 root.resolve("x.csv"),
                 "article,paragraph,label,text\na<b>,0,on-topic,\"<script>alert('1')</script> & \"\"so\"\"\"\n"
                         + "a<b>,1,spam,\"<img src=x onerror=alert(1)>\"\n");
         Path file = root.resolve("x.html");
-        Run run = Run.in(root, "", "evaluate", csv, "--report", file);
+        Run run = Run.linear(root, "", "evaluate", csv, "--report", file);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(Files.readString(file))
                 .doesNotContain("<script", "<img", "a<b>", root.toString())

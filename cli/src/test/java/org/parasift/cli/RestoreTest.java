@@ -32,7 +32,7 @@ class RestoreTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @BeforeEach
@@ -60,7 +60,7 @@ class RestoreTest {
         Path removed = folder.resolve("removed.jsonl");
         args[texts.length + 1] = "--removed";
         args[texts.length + 2] = removed;
-        Run clean = Run.in(root, "", args);
+        Run clean = Run.linear(root, "", args);
         assertThat(clean.code()).as(clean.err()).isZero();
         assertThat(clean.out()).isNotEqualTo(all.toString());
         assertThat(clean.err()).contains("parasift: 1 article lost more than half of the text (1 emptied)\n");
@@ -89,14 +89,14 @@ class RestoreTest {
         Path removed = folder.resolve("removed.jsonl");
         Path restored = folder.resolve("again.txt");
         for (String to : new String[] {"text", "jsonl"}) {
-            Run clean = Run.in(root, "", "clean", file, "--to", to, "--removed", removed);
+            Run clean = Run.linear(root, "", "clean", file, "--to", to, "--removed", removed);
             assertThat(clean.out()).contains("Göteborg").doesNotContain("Walmart");
             assertThat(Run.in(root, clean.out(), "restore", "-", "--removed", removed, "-o", restored)
                             .code())
                     .isZero();
             assertThat(restored).hasSameBinaryContentAs(file);
         }
-        Run.in(root, "", "clean", file, "--out-dir", folder.resolve("clean"), "--removed", removed);
+        Run.linear(root, "", "clean", file, "--out-dir", folder.resolve("clean"), "--removed", removed);
         Run.in(root, "", "restore", folder.resolve("clean"), "--removed", removed, "--out-dir", folder.resolve("out"));
         assertThat(folder.resolve("out/a.txt")).hasSameBinaryContentAs(file);
     }
@@ -130,7 +130,7 @@ class RestoreTest {
         Path more = Files.writeString(folder.resolve("more.jsonl"), "\n{\"text\":\"" + PROSE + "\\n" + SPAM + "\"}");
         Path out = folder.resolve("out.jsonl");
         Path removed = folder.resolve("removed.jsonl");
-        Run clean = Run.in(root, "", "clean", in, more, "--to", "jsonl", "-o", out, "--removed", removed);
+        Run clean = Run.linear(root, "", "clean", in, more, "--to", "jsonl", "-o", out, "--removed", removed);
         assertThat(clean.code()).isEqualTo(1);
         assertThat(Files.readString(out)).doesNotContain(SPAM);
         assertThat(Files.readAllLines(out))
@@ -165,8 +165,8 @@ class RestoreTest {
             Path in = Files.writeString(folder.resolve("in.json"), json);
             Path out = folder.resolve("out.jsonl");
             Path removed = folder.resolve("removed.jsonl");
-            Run clean =
-                    Run.in(root, "", "clean", in, "--from", "jsonl", "--to", "jsonl", "-o", out, "--removed", removed);
+            Run clean = Run.linear(
+                    root, "", "clean", in, "--from", "jsonl", "--to", "jsonl", "-o", out, "--removed", removed);
             assertThat(clean.code()).as(clean.err()).isZero();
             assertThat(Files.readString(out)).doesNotContain(SPAM);
             assertThat(Files.readAllLines(out))
@@ -182,7 +182,7 @@ class RestoreTest {
         Path one = Files.writeString(folder.resolve("one.txt"), "\uFEFF" + article);
         Path two = Files.writeString(folder.resolve("two.txt"), article.replace("\n", "\r\n"));
         Path removed = folder.resolve("removed.jsonl");
-        Run clean = Run.in(root, "", "clean", one, two, "--to", "jsonl", "--removed", removed);
+        Run clean = Run.linear(root, "", "clean", one, two, "--to", "jsonl", "--removed", removed);
         assertThat(clean.code()).as(clean.err()).isZero();
         Run restored = Run.in(root, clean.out(), "restore", "-", "--removed", removed);
         assertThat(restored.out()).isEqualTo(Files.readString(one) + Files.readString(two));
@@ -198,7 +198,7 @@ class RestoreTest {
         for (String to : new String[] {"text", "jsonl"}) {
             Path out = folder.resolve("out-" + to);
             Path removed = folder.resolve("removed-" + to);
-            Run clean = Run.in(root, "", "clean", in, "--to", to, "--out-dir", out, "--removed", removed);
+            Run clean = Run.linear(root, "", "clean", in, "--to", to, "--out-dir", out, "--removed", removed);
             assertThat(clean.code()).as(clean.err()).isZero();
             String suffix = to.equals("text") ? ".txt" : ".jsonl";
             assertThat(out.resolve("south/x" + suffix)).content().doesNotContain(SPAM);
@@ -216,7 +216,7 @@ class RestoreTest {
     void whatWasNeverReadIsNotRestoredAndSaid() throws IOException {
         Path good = Files.writeString(folder.resolve("good.txt"), article);
         Path removed = folder.resolve("removed.jsonl");
-        Run clean = Run.in(root, "", "clean", folder.resolve("gone.txt"), good, "--removed", removed);
+        Run clean = Run.linear(root, "", "clean", folder.resolve("gone.txt"), good, "--removed", removed);
         Run restored = Run.in(root, clean.out(), "restore", "-", "--removed", removed);
         assertThat(restored.out()).isEqualTo(article);
         assertThat(restored.code()).isEqualTo(1);
@@ -228,7 +228,7 @@ class RestoreTest {
     @Test
     void removedSpansMayGoToStandardOutput() throws IOException {
         Path out = folder.resolve("out.txt");
-        Run clean = Run.in(root, article, "clean", "-", "-o", out, "--removed", "-");
+        Run clean = Run.linear(root, article, "clean", "-", "-o", out, "--removed", "-");
         assertThat(JSON.readTree(clean.out()).path("spans").size()).isPositive();
         assertThat(Run.in(root, clean.out(), "restore", out, "--removed", "-").out())
                 .isEqualTo(article);

@@ -26,7 +26,7 @@ class ResumeTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     /** Twenty records, one of which is broken. */
@@ -127,6 +127,7 @@ class ResumeTest {
         }
     }
 
+    /** Returns the arguments for a command that uses the linear model and writes into a folder. */
     private static Object[] words(String command, Path here) {
         String[] words = command.split(" ", -1);
         for (int i = 0; i < words.length; i++) {
@@ -137,7 +138,7 @@ class ResumeTest {
                 default -> words[i];
             };
         }
-        return words;
+        return LinearModel.addOption(root, (Object[]) words);
     }
 
     private static void same(Path expected, Path actual) throws IOException {

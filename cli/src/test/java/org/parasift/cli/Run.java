@@ -9,24 +9,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 
-/** What a run of the program in this virtual machine gives. */
+/** The exit code and output of a command, which runs in this JVM unless it is started with {@link #java}. */
 record Run(int code, String out, String err) {
     /** The project, for its seeds. */
     static final Path PROJECT = Path.of(System.getProperty("parasift.root", ".."));
 
     static final Path SEEDS = PROJECT.resolve("seeds");
 
-    /**
-     * These use the model that was trained in the project folder, if none is named: the tests are about verbs, whatever
-     * is built in. A folder without a model shows what happens with the built-in one.
-     */
-    private static final Set<String> JUDGES = Set.of("classify", "clean", "evaluate", "explain", "tune");
+    /** The packaged program, which exists when the tests named {@code *IT} run. */
+    static final Path JAR = PROJECT.resolve("cli/target/parasift.jar").toAbsolutePath();
 
     /** Runs a verb in a project folder with text as standard input. */
     static Run in(Path root, String input, Object... args) {
@@ -36,6 +33,11 @@ record Run(int code, String out, String err) {
     /** Runs a verb with a stream as standard input. */
     static Run in(Path root, InputStream input, Object... args) {
         return run(root, console -> input, Console.Terminal.NONE, args);
+    }
+
+    /** Runs a command with the {@link LinearModel} in the project folder instead of the built-in model. */
+    static Run linear(Path root, String input, Object... args) {
+        return in(root, input, LinearModel.addOption(root, args));
     }
 
     /** Runs a verb as on terminals. */
@@ -88,31 +90,25 @@ record Run(int code, String out, String err) {
         Console[] console = new Console[1];
         console[0] = new Console(
                 input.apply(() -> console[0]), new RecordOutput(out, "standard output"), err, root, terminal, true);
-        List<String> words = new ArrayList<>();
-        for (Object arg : args) {
-            words.add(arg.toString());
-        }
-        Path trained = root.resolve("model/parasift.psm");
-        if (!words.isEmpty() && JUDGES.contains(words.get(0)) && !words.contains("-m") && Files.exists(trained)) {
-            words.addAll(1, List.of("-m", trained.toString()));
-        }
-        int code = Parasift.run(console[0], words.toArray(String[]::new));
+        int code =
+                Parasift.run(console[0], Stream.of(args).map(Object::toString).toArray(String[]::new));
         return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 
-    /** A folder with the project's seeds and a linear model trained on them. */
-    static Path trained(Path root) throws IOException {
-        Path seeds = Files.createDirectories(root.resolve("seeds"));
-        try (var files = Files.list(SEEDS)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, seeds.resolve(file.getFileName().toString()));
-            }
-        }
-        Run run = in(root, "", "train", "--from-scratch");
-        if (run.code() != 0) {
-            throw new AssertionError(run.err());
-        }
-        return root;
+    /** Starts a new JVM in a folder and waits for it to exit. */
+    static Run java(Path folder, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        command.addAll(List.of(arguments));
+        Path out = folder.resolve("out");
+        Path err = folder.resolve("err");
+        int code = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectOutput(out.toFile())
+                .redirectError(err.toFile())
+                .start()
+                .waitFor();
+        return new Run(code, Files.readString(out), Files.readString(err));
     }
 
     /** A model whose labels are subjects, {@code sport} and {@code world}. */

@@ -10,20 +10,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TimeZone;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the program writes and says depends on its input alone: not on the language, the digits or the hour of the machine. */
+@Tag("slow")
 class SameBytesTest {
     private static final String[] COMMANDS = {
         "train SEEDS -o model/parasift.psm",
-        "classify SEEDS",
-        "classify SEEDS --to jsonl --threads 3",
-        "classify SEEDS --to text",
-        "clean SEEDS --to jsonl --removed removed.jsonl -o clean.jsonl --threads 2",
-        "explain SEEDS",
-        "evaluate SEEDS --json scores.json --report scores.html",
-        "tune SEEDS --cost fp=3,fn=1 --anyway -o tuned.psm",
+        "classify SEEDS -m model/parasift.psm",
+        "classify SEEDS -m model/parasift.psm --to jsonl --threads 3",
+        "classify SEEDS -m model/parasift.psm --to text",
+        "clean SEEDS -m model/parasift.psm --to jsonl --removed removed.jsonl -o clean.jsonl --threads 2",
+        "explain SEEDS -m model/parasift.psm",
+        "evaluate SEEDS -m model/parasift.psm --json scores.json --report scores.html",
+        "tune SEEDS -m model/parasift.psm --cost fp=3,fn=1 --anyway -o tuned.psm",
         "inspect model/parasift.psm",
         "classify --no-such-option",
         "clean nothing.txt",

@@ -27,7 +27,7 @@ class TablesTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     @Test
@@ -35,29 +35,30 @@ class TablesTest {
         Path articles = Files.writeString(
                 folder.resolve("a.csv"),
                 "\uFEFFarticle,paragraph,text\r\na,0,\"" + PROSE + "\"\r\na,1," + SPAM + "\r\nb,0," + PROSE + "\r\n");
-        Run run = Run.in(root, "", "classify", articles);
+        Run run = Run.linear(root, "", "classify", articles);
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(run.lines()).hasSize(5);
         assertThat(run.lines()[2]).startsWith("a,1,");
         assertThat(run.lines()[3]).startsWith("b,0,");
         Path rows = Files.writeString(folder.resolve("r.tsv"), "id\twords\nx\t" + PROSE + "\ny\t" + SPAM + "\n");
-        assertThat(Run.in(root, "", "classify", rows, "--text-column", "words").lines()[2])
+        assertThat(Run.linear(root, "", "classify", rows, "--text-column", "words")
+                        .lines()[2])
                 .startsWith("y,0,0,");
         Path gap = Files.writeString(
                 folder.resolve("gap.csv"), "article,paragraph,text\na,0,x\na,2,y\nb,0," + PROSE + "\n");
-        Run broken = Run.in(root, "", "classify", gap);
+        Run broken = Run.linear(root, "", "classify", gap);
         assertThat(broken.code()).isEqualTo(1);
         assertThat(broken.err()).contains("gap.csv:3: paragraph 2 of article 'a' (expected paragraph 1 before it");
         assertThat(broken.lines()[2]).startsWith("b,0,");
         Path quote = Files.writeString(folder.resolve("q.csv"), "text\n\"never ends");
-        assertThat(Run.in(root, "", "classify", quote).err()).contains("q.csv:2: a quoted value that never ends");
-        assertThat(Run.in(root, "", "classify", rows).err())
+        assertThat(Run.linear(root, "", "classify", quote).err()).contains("q.csv:2: a quoted value that never ends");
+        assertThat(Run.linear(root, "", "classify", rows).err())
                 .contains("no column 'text' (expected it among the columns id, words");
         byte[] latin = "text\nok\nna\u00D7ve\n".getBytes(StandardCharsets.ISO_8859_1);
-        assertThat(Run.in(root, "", "classify", Files.write(folder.resolve("l.csv"), latin))
+        assertThat(Run.linear(root, "", "classify", Files.write(folder.resolve("l.csv"), latin))
                         .err())
                 .contains("byte 0xD7 at offset 10 (expected UTF-8");
-        assertThat(Run.in(root, "", "classify", "--lenient", folder.resolve("l.csv"))
+        assertThat(Run.linear(root, "", "classify", "--lenient", folder.resolve("l.csv"))
                         .err())
                 .contains("1 malformed sequence replaced");
     }
@@ -67,7 +68,7 @@ class TablesTest {
         args[0] = "classify";
         args[1] = Files.writeString(folder.resolve(name), table);
         System.arraycopy(more, 0, args, 2, more.length);
-        return Run.in(root, "", args);
+        return Run.linear(root, "", args);
     }
 
     /** Ids of the records, with {@code !} before those that failed. */
@@ -127,7 +128,7 @@ class TablesTest {
         byte[] table = ("id,text\na," + PROSE + "\nb,one,two\nc\nd,na\u00D7ve\ne," + PROSE + "\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
         Path file = Files.write(folder.resolve("in.csv"), table);
-        Run run = Run.in(root, "", "classify", file);
+        Run run = Run.linear(root, "", "classify", file);
         assertThat(run.code()).isEqualTo(1);
         assertThat(records(run)).containsExactly("a", "!b", "!in:3", "!d", "e");
         assertThat(run.err())
@@ -136,7 +137,7 @@ class TablesTest {
                         "in.csv:4: 1 columns (expected 2, as in the header)",
                         "in.csv:5: byte 0xD7 at offset ",
                         "5 records read, 3 failed");
-        assertThat(records(Run.in(root, "", "classify", "--lenient", file)))
+        assertThat(records(Run.linear(root, "", "classify", "--lenient", file)))
                 .containsExactly("a", "!b", "!in:3", "d", "e");
     }
 

@@ -19,7 +19,7 @@ class WriteFailureTest {
 
     @BeforeAll
     static void train() throws IOException {
-        Run.trained(root);
+        LinearModel.install(root);
     }
 
     /** Takes so many writes; of the next it takes half, and fails. */
@@ -67,7 +67,7 @@ class WriteFailureTest {
                     .append(i);
             records.append(" went on in the capital, officials of both sides said.\\nFollow us on Twitter\"}\n");
         }
-        Object[] args = command.split(" ", -1);
+        Object[] args = LinearModel.addOption(root, (Object[]) command.split(" ", -1));
         Run whole = Run.in(root, records.toString(), args);
         assertThat(whole.code()).as(whole.err()).isZero();
         int writes = 0;

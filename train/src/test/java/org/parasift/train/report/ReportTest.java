@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.DecisionPolicy;
@@ -37,8 +38,15 @@ import org.parasift.train.report.internal.Html;
 class ReportTest {
     private static final Path SEEDS = Path.of(System.getProperty("parasift.root", ".."), "seeds");
 
+    private static Report seedReport;
+
     @TempDir
     Path folder;
+
+    @BeforeAll
+    static void trainOnTheSeeds(@TempDir Path shared) throws IOException {
+        seedReport = ofSeeds(shared);
+    }
 
     /** Trains and reports, as the program does. */
     static Report trained(TrainRun.Settings settings, String command) throws IOException {
@@ -88,7 +96,7 @@ class ReportTest {
                         new ModelSelection.Candidate("fine-tuned", true, Optional.of(decisions), Optional.empty()),
                         new ModelSelection.Candidate("<built-in>", false, Optional.empty(), Optional.empty())),
                 "its spam F1 is higher");
-        assertThat(ofSeeds().withSelection(selection).html())
+        assertThat(seedReport.withSelection(selection).html())
                 .containsSubsequence(
                         "<b>fine-tuned</b>, because its spam F1 is higher.",
                         "fine-tuned (chosen)</th><td>0.800</td><td>98.0%</td>",
@@ -100,7 +108,7 @@ class ReportTest {
     /** Five articles decide nothing, however good the score. */
     @Test
     void thePageOfAFewArticlesClaimsNothing() throws IOException {
-        assertThat(ofSeeds().html())
+        assertThat(seedReport.html())
                 .containsPattern("The best baseline \\(.*\\) scores (lower|higher|the same)")
                 .contains("There are too few articles to say whether more would help.")
                 .doesNotContain("is significantly", "should help", "helps little");
@@ -166,7 +174,7 @@ class ReportTest {
         return trained(TrainRun.Settings.of(csv, folder.resolve("m.psm")), "train");
     }
 
-    private Report ofSeeds() throws IOException {
+    private static Report ofSeeds(Path folder) throws IOException {
         return trained(TrainRun.Settings.of(SEEDS, folder.resolve("m.psm")), "parasift train seeds");
     }
 
@@ -197,7 +205,7 @@ class ReportTest {
 
     @Test
     void thePageHasAllItsParts() throws IOException {
-        String html = ofSeeds().html();
+        String html = seedReport.html();
         for (String id : List.of(
                 "verdict",
                 "data",
@@ -238,12 +246,12 @@ class ReportTest {
 
     @Test
     void theSameReportGivesTheSameBytesInAnyLocale() throws IOException {
-        String first = ofSeeds().html();
+        String first = seedReport.html();
         Locale usual = Locale.getDefault();
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
             Path file = folder.resolve("deep/er/report.html");
-            ofSeeds().write(file);
+            ofSeeds(folder).write(file);
             assertThat(file).content().isEqualTo(first);
             try (var files = Files.list(file.getParent())) {
                 assertThat(files).hasSize(1);
