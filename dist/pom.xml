@@ -83,23 +83,6 @@
               </target>
             </configuration>
           </execution>
-          <execution>
-            <!-- Unpacked, linked and started as people do it. -->
-            <id>try</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <target>
-                <exec executable="sh" osfamily="unix" failonerror="true">
-                  <arg value="${project.basedir}/src/test/unpacked.sh"/>
-                  <arg value="${project.build.directory}/parasift-${project.version}"/>
-                </exec>
-              </target>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -125,40 +108,73 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <!-- Builds independent projects against the installed jars. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-invoker-plugin</artifactId>
-        <configuration>
-          <skipInvocation>${skipTests}</skipInvocation>
-          <skipInstallation>${skipTests}</skipInstallation>
-          <projectsDirectory>src/it</projectsDirectory>
-          <pomIncludes>
-            <pomInclude>consumers/pom.xml</pomInclude>
-          </pomIncludes>
-          <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-          <!-- What the outer build has downloaded already is read from its repository; nothing is written there. -->
-          <properties>
-            <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
-            <maven.repo.local.tail.ignoreAvailability>true</maven.repo.local.tail.ignoreAvailability>
-            <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
-          </properties>
-          <goals>
-            <goal>test</goal>
-          </goals>
-          <streamLogsOnFailures>true</streamLogsOnFailures>
-        </configuration>
-        <executions>
-          <execution>
-            <id>consumers</id>
-            <goals>
-              <goal>install</goal>
-              <goal>run</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- Adds the installation tests. -->
+    <profile>
+      <id>slow</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- Unpacks the archive and runs the program in it. -->
+                <id>try</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <skip>${skipTests}</skip>
+                  <target>
+                    <exec executable="sh" osfamily="unix" failonerror="true">
+                      <arg value="${project.basedir}/src/test/unpacked.sh"/>
+                      <arg value="${project.build.directory}/parasift-${project.version}"/>
+                    </exec>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Builds independent projects against the installed jars. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-invoker-plugin</artifactId>
+            <configuration>
+              <skipInvocation>${skipTests}</skipInvocation>
+              <skipInstallation>${skipTests}</skipInstallation>
+              <projectsDirectory>src/it</projectsDirectory>
+              <pomIncludes>
+                <pomInclude>consumers/pom.xml</pomInclude>
+              </pomIncludes>
+              <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
+              <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+              <!-- What the outer build has downloaded already is read from its repository; nothing is written there. -->
+              <properties>
+                <maven.repo.local.tail>${settings.localRepository}</maven.repo.local.tail>
+                <maven.repo.local.tail.ignoreAvailability>true</maven.repo.local.tail.ignoreAvailability>
+                <parasift.root>${maven.multiModuleProjectDirectory}</parasift.root>
+              </properties>
+              <goals>
+                <goal>test</goal>
+              </goals>
+              <streamLogsOnFailures>true</streamLogsOnFailures>
+            </configuration>
+            <executions>
+              <execution>
+                <id>consumers</id>
+                <goals>
+                  <goal>install</goal>
+                  <goal>run</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

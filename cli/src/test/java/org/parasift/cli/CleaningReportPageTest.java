@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.io.internal.write.Csv;
@@ -25,6 +26,7 @@ class CleaningReportPageTest {
     Path root;
 
     @Test
+    @Tag("slow")
     void tickedArticlesComeBackWithTheCommandShown() throws IOException, InterruptedException {
         StringBuilder table = new StringBuilder("id,title,site,text\n");
         table.append(Csv.line("talks", "Prisoner swap", "news.example", TALKS + "\n" + TEASER));
@@ -80,6 +82,7 @@ class CleaningReportPageTest {
     }
 
     @Test
+    @Tag("slow")
     void selectingAThresholdUpdatesTheChartAndTheCommand() throws IOException, InterruptedException {
         clean(Samples.csv(), "--topic-threshold=0.123");
         String options = "document.getElementById('options').textContent";

@@ -62,6 +62,7 @@ class DocCommandsIT {
 
     @ParameterizedTest
     @MethodSource
+    @Tag("slow")
     void readmeCommandWorks(DocCommand command) throws Exception {
         run(command);
     }

@@ -12,6 +12,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.cli.command.ExitCode;
@@ -114,6 +115,7 @@ class LabelCommandsTest {
     }
 
     @Test
+    @Tag("slow")
     void labelsSurviveAKilledProcess() throws IOException, InterruptedException {
         Path labels = root.resolve("site.csv");
         Process process = new ProcessBuilder(

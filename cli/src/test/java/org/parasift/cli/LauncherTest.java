@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void aBuildSaysHowFarItIs() throws Exception {
         assertThat(launch(Map.of("FAKE_SECONDS", "2"), "train").err())
                 .containsPattern("parasift: 2 of 6: Parasift core, [0-9]+ s\n");
@@ -196,6 +198,7 @@ class LauncherTest {
     @ParameterizedTest
     @ValueSource(
             strings = {"PARASIFT_JAVA_OPTS", "JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    @Tag("slow")
     void defaultCollectorAppliesUnlessTheUserChoosesOne(String variable) throws Exception {
         for (String command : List.of("train", "spark")) {
             String collector = command.equals("spark") ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC";
@@ -280,6 +283,7 @@ class LauncherTest {
     }
 
     @Test
+    @Tag("slow")
     void aBuildThatDiedBeforeItSignedItsLockDoesNotBlockTheNext() throws Exception {
         Files.createFile(Files.createDirectory(root.resolve(".building")).resolve("pid"));
         Run run = launch(Map.of(), "train");

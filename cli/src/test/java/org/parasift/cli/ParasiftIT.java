@@ -12,10 +12,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The program as people start it: the launcher, from another folder whose name has spaces. */
+@Tag("slow")
 class ParasiftIT {
     private static final Map<String, Integer> EXIT_CODES = Map.of("-INT", 130, "-KILL", 137, "-TERM", 143);
 

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ class Utf8LocaleTest {
 
     /** Files and folders with names beyond ASCII are read in a locale that lacks them. */
     @Test
+    @Tag("slow")
     void filesAreFoundWithoutAUtf8Locale() throws IOException {
         assumeTrue(Files.isReadable(Path.of("/proc/self/cmdline")), "needs Linux");
         Path in = Files.createDirectory(folder.resolve("träff"));

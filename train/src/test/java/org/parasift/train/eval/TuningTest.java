@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -133,6 +134,7 @@ class TuningTest {
      */
     @ParameterizedTest
     @CsvSource({"3, 3", "3, 60", "12, 10", "60, 3", "40, 20", "150, 4"})
+    @Tag("slow")
     void theGuaranteeHoldsInNinetyFivePercentOfDraws(int articles, int paragraphs) {
         SplittableRandom random = new SplittableRandom(articles + paragraphs);
         int draws = 60;
@@ -154,6 +156,7 @@ class TuningTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {60, 400})
+    @Tag("slow")
     void pooledRecallIsUsuallyMetWhereOnlyLongArticlesAreLost(int count) {
         SplittableRandom random = new SplittableRandom(count);
         int broken = 0;

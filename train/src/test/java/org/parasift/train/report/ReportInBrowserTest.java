@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.train.TrainRun;
@@ -27,6 +28,7 @@ import org.parasift.train.TrainRun;
  * Tests the training report in a real browser. A test page measures it in a frame at phone and desktop width, and a local server
  * records all requests.
  */
+@Tag("slow")
 class ReportInBrowserTest {
     private static final String MEASURE = """
             <!doctype html><meta charset="utf-8"><link rel="icon" href="data:,"><body><pre id="out"></pre>
