@@ -62,6 +62,9 @@
     <!-- Replaying fuzz inputs needs neither instrumentation nor Jazzer's native libraries. -->
     <jazzer.hooks>false</jazzer.hooks>
 
+    <!-- Only installed and released jars need an SBOM, and each one hashes all of the module's dependencies. -->
+    <sbom.phase>install</sbom.phase>
+
     <jacoco.argLine/>
     <skipTests>false</skipTests>
     <excludedGroups>slow</excludedGroups>
@@ -335,6 +338,20 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
           <version>3.1.4</version>
+          <!-- The default execution would run first in its phase, before the SBOM exists. -->
+          <executions>
+            <execution>
+              <id>default-install</id>
+              <phase>none</phase>
+            </execution>
+            <execution>
+              <id>install-with-sbom</id>
+              <phase>install</phase>
+              <goals>
+                <goal>install</goal>
+              </goals>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -376,7 +393,7 @@
           <executions>
             <execution>
               <id>components</id>
-              <phase>verify</phase>
+              <phase>${sbom.phase}</phase>
               <goals>
                 <goal>makeBom</goal>
               </goals>
@@ -541,12 +558,13 @@
         </plugins>
       </build>
     </profile>
-    <!-- Adds the tests tagged slow. Some measure allocation, which requires the optimizing JIT compiler. -->
+    <!-- Adds the tests tagged slow and the SBOMs. Some tests measure allocation, which requires the optimizing JIT compiler. -->
     <profile>
       <id>slow</id>
       <properties>
         <excludedGroups/>
         <test.jit/>
+        <sbom.phase>verify</sbom.phase>
       </properties>
     </profile>
     <!-- Writes JaCoCo reports to target/site. -->
@@ -579,9 +597,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw package -Prelease: sources and Javadoc beside every jar. -->
+    <!-- ./mvnw package -Prelease: sources and Javadoc beside every jar; verify adds the SBOMs. -->
     <profile>
       <id>release</id>
+      <properties>
+        <sbom.phase>verify</sbom.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -10,6 +10,9 @@
   <artifactId>parasift-classify</artifactId>
   <name>Parasift classify</name>
   <description>Paragraph classification, article cleaning and the built-in models.</description>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

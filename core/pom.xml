@@ -10,6 +10,9 @@
   <artifactId>parasift-core</artifactId>
   <name>Parasift core</name>
   <description>Paragraph splitter and Unicode word tokenizer.</description>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>com.ibm.icu</groupId>

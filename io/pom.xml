@@ -10,6 +10,9 @@
   <artifactId>parasift-io</artifactId>
   <name>Parasift io</name>
   <description>Reads and writes articles: text, tables, JSON, HTML, XML and web archives.</description>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>

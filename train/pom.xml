@@ -10,6 +10,9 @@
   <artifactId>parasift-train</artifactId>
   <name>Parasift train</name>
   <description>Model training, evaluation and reports.</description>
+  <properties>
+    <forkCount>2</forkCount>
+  </properties>
   <dependencies>
     <dependency>
       <groupId>org.parasift</groupId>
