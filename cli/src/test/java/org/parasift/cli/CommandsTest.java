@@ -71,7 +71,7 @@ class CommandsTest {
                         "4 groups",
                         "two-line rule",
                         "99 paragraphs are too few",
-                        "use it    with -m " + root.resolve("again.psm"));
+                        "use it    parasift clean FILE -m " + root.resolve("again.psm"));
         assertThat(root.resolve("again.psm")).exists();
         assertThat(JSON.readTree(root.resolve("again.manifest.json").toFile())
                         .path("seed")

@@ -242,8 +242,8 @@ class TrainRunTest {
                 folder.resolve("rows.csv"), "label,text\nsport,one\nworld,two\n\"world, sport\",three\n");
         assertThatThrownBy(() -> TrainRun.run(TrainRun.Settings.of(csv, folder.resolve("m.psm"))))
                 .isInstanceOf(InputException.class)
-                .hasMessage(csv + ":4: several labels for one text, 'world, sport' (expected one label; give each"
-                        + " label its own yes/no column and train one model per --label-column)");
+                .hasMessage(csv + ":4: several labels for one text, 'world, sport' (expected one label; to allow"
+                        + " several, train with --multi-label)");
     }
 
     @Test
