@@ -40,6 +40,12 @@ final class DocFiles {
                 }
             }
         }
+        Path examples = Files.createDirectories(here.resolve("docs/examples"));
+        try (Stream<Path> files = Files.list(Run.PROJECT.resolve("docs/examples"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, examples.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
         Path crawl = Files.createDirectory(here.resolve("crawl"));
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
