@@ -1,0 +1,198 @@
+package org.parasift.train.internal.settings;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.parasift.classify.FixedRule;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.Resources;
+import org.parasift.train.io.Suggestion;
+
+/**
+ * The validated training settings of the built-in models, by key. Immutable and thread-safe.
+ *
+ * <p>To add a setting, add it with a comment to {@code built-in.properties} and read it where it is used. The first word
+ * of its key is its section, which decides the stages that can read it. The last word is its {@link ValueType}.
+ */
+public final class Settings {
+    private static final String DEFAULT_FILE = "built-in.properties";
+    private static final String MANIFEST_PREFIX = "settings.";
+    private static final String REVIEW = "calibration.review-threshold";
+    private static final String MIN_DROP = "calibration.min-drop-threshold";
+
+    private static final Settings DEFAULTS = readDefaults();
+
+    private final SortedMap<String, String> values;
+
+    private Settings(SortedMap<String, String> values) {
+        this.values = values;
+    }
+
+    /** Returns the settings of the built-in models. */
+    public static Settings defaults() {
+        return DEFAULTS;
+    }
+
+    /** Returns the default settings file, with its comments. */
+    public static String defaultFile() {
+        return Resources.text(Settings.class, DEFAULT_FILE);
+    }
+
+    private static Settings readDefaults() {
+        SortedMap<String, String> values = new TreeMap<>();
+        for (Property property : Property.parse(DEFAULT_FILE, defaultFile())) {
+            values.put(property.key(), normalize(DEFAULT_FILE, property));
+        }
+        return new Settings(values);
+    }
+
+    /**
+     * Reads a properties file whose entries override the defaults.
+     *
+     * @throws InputException if a key is unknown or repeated, or a value is invalid
+     */
+    public static Settings read(Path file) throws IOException {
+        String name = file.toString();
+        SortedMap<String, String> values = new TreeMap<>(DEFAULTS.values);
+        Map<String, Integer> lines = new HashMap<>();
+        for (Property property : Property.parse(name, text(file))) {
+            requireKnown(name, property);
+            Integer earlier = lines.put(property.key(), property.line());
+            if (earlier != null) {
+                String problem = property.key() + " is already set on line " + earlier;
+                throw new InputException(name, property.line(), problem, "each key once");
+            }
+            values.put(property.key(), normalize(name, property));
+        }
+        Settings settings = new Settings(values);
+        if (settings.number(REVIEW) > settings.number(MIN_DROP)) {
+            int line = lines.getOrDefault(REVIEW, lines.getOrDefault(MIN_DROP, 0));
+            String limit = "at most " + MIN_DROP + ", which is " + settings.value(MIN_DROP);
+            throw new InputException(name, line, REVIEW + " = " + settings.value(REVIEW), limit);
+        }
+        return settings;
+    }
+
+    /** Reads UTF-8. Other bytes are harmless in a comment, and make a key or value invalid. */
+    private static String text(Path file) throws IOException {
+        try {
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(file.toString(), e), e);
+        }
+    }
+
+    private static void requireKnown(String file, Property property) {
+        if (!DEFAULTS.values.containsKey(property.key())) {
+            String problem = "unknown setting " + InputException.quote(property.key());
+            String likely = Suggestion.of(property.key(), DEFAULTS.values.keySet())
+                    .map(key -> ", such as " + key)
+                    .orElse("");
+            throw new InputException(file, property.line(), problem, "a key from train --print-settings" + likely);
+        }
+    }
+
+    private static String normalize(String file, Property property) {
+        ValueType type = ValueType.of(property.key());
+        String entry = property.key() + " = " + InputException.quote(property.value());
+        return type.normalizer()
+                .apply(property.value())
+                .orElseThrow(() -> new InputException(file, property.line(), entry, type.expected()));
+    }
+
+    /** Returns a copy in which an existing setting has another whole number. */
+    public Settings with(String key, long number) {
+        SortedMap<String, String> changed = new TreeMap<>(values);
+        changed.replace(key, value(key), normalize("settings", new Property(0, key, Long.toString(number))));
+        return new Settings(changed);
+    }
+
+    /** Returns only the keys of some sections. Reading any other key from the result is an error. */
+    public Settings only(Collection<String> sections) {
+        SortedMap<String, String> kept = new TreeMap<>(values);
+        kept.keySet().removeIf(key -> !sections.contains(section(key)));
+        return new Settings(kept);
+    }
+
+    /** Returns all keys but those of one section. */
+    public Settings without(String section) {
+        SortedMap<String, String> kept = new TreeMap<>(values);
+        kept.keySet().removeIf(key -> section(key).equals(section));
+        return new Settings(kept);
+    }
+
+    private static String section(String key) {
+        return key.split("\\.", 2)[0];
+    }
+
+    /** Returns the settings as manifest entries, whose keys start with {@code settings.}. */
+    public SortedMap<String, String> manifest() {
+        SortedMap<String, String> manifest = new TreeMap<>();
+        values.forEach((key, value) -> manifest.put(MANIFEST_PREFIX + key, value));
+        return manifest;
+    }
+
+    public long seed() {
+        return Long.parseLong(value("seed"));
+    }
+
+    public int integer(String key) {
+        return Integer.parseInt(value(key));
+    }
+
+    public double number(String key) {
+        return Double.parseDouble(value(key));
+    }
+
+    /** Returns a number in single precision. */
+    public float floatNumber(String key) {
+        return Float.parseFloat(value(key));
+    }
+
+    public Pattern pattern(String key) {
+        return Pattern.compile(value(key));
+    }
+
+    /** Returns the items of a list, sorted. */
+    public List<String> list(String key) {
+        return ValueType.items(value(key));
+    }
+
+    public List<FixedRule> rules(String key) {
+        List<String> names = list(key);
+        return Stream.of(FixedRule.values())
+                .filter(rule -> names.contains(ValueType.name(rule)))
+                .toList();
+    }
+
+    /** Returns the hyperparameters of the ensemble whose keys start with a prefix, such as {@code markup.first}. */
+    public TreeSpec trees(String prefix) {
+        return new TreeSpec(
+                integer(prefix + ".rounds"),
+                integer(prefix + ".depth"),
+                number(prefix + ".learning-rate"),
+                number(prefix + ".row-subsample"),
+                number(prefix + ".column-subsample"),
+                number(prefix + ".min-child-weight"),
+                number(prefix + ".lambda"));
+    }
+
+    private String value(String key) {
+        String value = values.get(key);
+        if (value == null) {
+            throw new IllegalArgumentException("the setting " + key + " does not exist, or belongs to another stage");
+        }
+        return value;
+    }
+}
