@@ -49,8 +49,7 @@ final class QualityCommand extends ScoreCommand {
     @Option(
             names = "--models",
             paramLabel = "DIR",
-            description =
-                    "Cache the fold models in this folder. train --shipped fills it too if run with -Dparasift.foldModels=DIR.")
+            description = "Cache the fold models in this folder, which can be the --cache of train --shipped.")
     private @Nullable Path models;
 
     @Override

@@ -104,8 +104,8 @@ class QualityCommandTest {
                         .get("tables"))
                 .isEqualTo(tables);
         assertThat(quality(data, third, "--models", models.toString(), "--seed", "2"))
-                .isEqualTo(1);
-        assertThat(err.toString()).contains("site-1.psm was trained with other data or settings");
+                .isZero();
+        assertThat(err.toString()).as("another seed does not reuse the models").contains("fold 1 of 2");
     }
 
     private int quality(Path data, Path report, String... more) {
@@ -122,6 +122,13 @@ class QualityCommandTest {
         Files.writeString(folder.resolve("articles-dev.csv"), labelled("dev", 12, 6));
         Files.writeString(folder.resolve("articles-other.csv"), labelled("other", 8, 4));
         Files.writeString(folder.resolve("pages-train.csv"), labelled("train", 6, 6));
+        String fresh = "article,paragraph,label,site,form,licence,text\nfresh,0,spam,fresh.org,blocks,none,Subscribe\n";
+        Files.writeString(folder.resolve("fresh-articles.csv"), fresh);
+        Files.writeString(folder.resolve("fresh-pages.csv"), fresh);
+        Files.createDirectory(folder.resolve("html"));
+        for (String pages : List.of("dev", "extra", "more")) {
+            Files.writeString(folder.resolve("html/html-" + pages + ".jsonl.xz"), "");
+        }
         StringBuilder eval = new StringBuilder(labelled("eval", 4, 4));
         Files.readString(folder.resolve("pages-train.csv"))
                 .lines()

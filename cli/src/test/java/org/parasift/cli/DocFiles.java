@@ -92,6 +92,7 @@ final class DocFiles {
                 Files.copy(file, configs.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
+        Files.writeString(here.resolve("experiment.properties"), "second-stage.boilerplate.rounds = 150\n");
         Files.writeString(here.resolve("site.txt"), "Follow us on Twitter\n");
         Path model = here.resolve("articles.psm");
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
@@ -160,6 +161,15 @@ final class DocFiles {
             }
         }
         Files.writeString(folder.resolve("fresh-articles.csv"), recent);
+        Files.writeString(
+                folder.resolve("fresh-pages.csv"),
+                recent.toString()
+                        .replace("subject", "form")
+                        .replace("geopolitics", "blocks")
+                        .replace("recent", "whole"));
+        for (String name : List.of("text-news", "html/html-more", "topics/multi-pool")) {
+            xz(folder.resolve(name + ".jsonl.xz"), "");
+        }
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
         }

@@ -56,7 +56,7 @@ class NewsTrainingTest {
     void shippedRecipeWritesAModelThatSeparatesStoryAndSpam() throws IOException {
         assumeXGBoost();
         DocFiles.data(root);
-        Files.createDirectories(root.resolve("train/labels"));
+        BuiltInTrainingFiles.labels(root.resolve("train/labels"));
         Run run = Run.in(root, "", "train", "--shipped", root);
         assertTrained(run);
         assertThat(run.out()).contains("differs from the new model");

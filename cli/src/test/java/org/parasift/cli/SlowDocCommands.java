@@ -61,8 +61,8 @@ class SlowDocCommands {
                 .isZero();
         DocFiles.fill(copy());
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
-        run("rm -r classified train/labels/*.csv"); // Spark makes the folder; the labels name articles that DIR lacks
-        run("echo article,subject | tee train/labels/subjects.csv train/labels/topics.csv");
+        run("rm -r classified"); // Spark makes the folder
+        BuiltInTrainingFiles.labels(copy().resolve("train/labels")); // the real labels name articles that DIR lacks
     }
 
     static Stream<String> commands() throws IOException {

@@ -74,11 +74,7 @@ public record QualityRun(
         NewsData all = NewsDataReader.read(folder, labels);
         LabelledSets sets = LabelledSets.read(folder, labels, all.labelled());
         NewsFolds sites = NewsFolds.bySite(all, folds, seed);
-        List<Model> models = new ModelCache(kept, BuiltInTraining.fingerprint(sites, recipe.settings(), seed))
-                .get(
-                        "site",
-                        folds + 1,
-                        () -> BuiltInTraining.models(sites, recipe.settings(), seed, threads, progress));
+        List<Model> models = BuiltInTraining.models(sites, recipe.settings(), seed, threads, kept, progress);
         CrossValidation bySite = CrossValidation.of(sites, models.subList(0, folds));
         ValidationResults results = ValidationResults.of(bySite, sets, seed);
         NewsDecisions decisions = results.decisions();

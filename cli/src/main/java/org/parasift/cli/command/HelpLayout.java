@@ -28,7 +28,8 @@ public final class HelpLayout {
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(
                     "Training options",
-                    "--trainer --trainer-config --recipe --vectors --compact --calibration --preset --shipped"),
+                    "--trainer --trainer-config --recipe --vectors --compact --calibration --preset --shipped"
+                            + " --settings --print-settings --cache"),
             new Group(
                     "Input options",
                     "--from --encoding --whole --na-is-label --strict --lenient --largest-record --largest-ratio"),

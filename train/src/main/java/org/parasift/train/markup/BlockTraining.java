@@ -14,6 +14,7 @@ import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Fits the two stages of a {@link MarkupModel}. The first is the mean of two ensembles, each fitted to half of the sites.
@@ -22,21 +23,38 @@ import org.parasift.train.fit.TreeSpec;
  * @param <T> the source of a page, by which the training pages are selected
  */
 public final class BlockTraining<T> {
-    /** Lighter rows are sampled in proportion to their weight, which keeps the expected loss. */
-    private static final double MIN_WEIGHT = 1.5;
-
     private final List<Page<T>> pages = new ArrayList<>();
     private final TreeSpec firstSpec;
     private final TreeSpec secondSpec;
+    /** Lighter rows are sampled in proportion to their weight, which keeps the expected loss. */
+    private final double samplingWeight;
+
+    /** The same for second-stage rows that the first stage does not get right by {@link #easyMargin}. */
+    private final double hardSamplingWeight;
+
+    private final double easyMargin;
     private final long seed;
 
     @SuppressWarnings("ArrayRecordComponent") // private and never compared
     private record Page<T>(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {}
 
+    /** Creates a trainer that samples rows as for the built-in markup model. */
     public BlockTraining(TreeSpec first, TreeSpec second, long seed) {
+        this(first, second, Settings.defaults().with("seed", seed), "markup");
+    }
+
+    /** Creates a trainer from a section of a settings file. Internal to Parasift. */
+    public BlockTraining(Settings settings, String section) {
+        this(settings.trees(section + ".first"), settings.trees(section + ".second"), settings, section);
+    }
+
+    private BlockTraining(TreeSpec first, TreeSpec second, Settings settings, String section) {
         this.firstSpec = first;
         this.secondSpec = second;
-        this.seed = seed;
+        this.samplingWeight = settings.number(section + ".sampling-weight");
+        this.hardSamplingWeight = settings.number(section + ".hard-sampling-weight");
+        this.easyMargin = settings.number(section + ".easy-margin");
+        this.seed = settings.seed();
     }
 
     /** Adds a real or synthetic page. A block of weight 0 is not trained on. */
@@ -77,7 +95,7 @@ public final class BlockTraining<T> {
         for (Page<T> page : train) {
             Trees unseen = first.get(1 - halves.getOrDefault(page.site, 0));
             double[] scores = page.rows.score(unseen);
-            IntPredicate hard = i -> Math.abs(scores[i]) < 3 || scores[i] > 0 == page.story[i];
+            IntPredicate hard = i -> Math.abs(scores[i]) < easyMargin || scores[i] > 0 == page.story[i];
             sample(page, page.rows.secondStage(unseen), hard, table, random);
         }
         Map<String, String> entries = new TreeMap<>(manifest);
@@ -97,10 +115,10 @@ public final class BlockTraining<T> {
         return MarkupModel.of(mean, second, entries);
     }
 
-    private static void sample(Page<?> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {
+    private void sample(Page<?> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {
         for (int i = 0; i < rows.size(); i++) {
             double weight = page.weights[i];
-            double min = hard.test(i) ? MIN_WEIGHT / 4 : 2 * MIN_WEIGHT;
+            double min = hard.test(i) ? hardSamplingWeight : samplingWeight;
             if (random.nextDouble() * min < weight) {
                 table.add(rows.row(i), !page.story[i], (float) Math.max(weight, min));
             }

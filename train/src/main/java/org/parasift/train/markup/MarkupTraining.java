@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Predicate;
@@ -14,29 +15,28 @@ import org.parasift.classify.MarkupRows;
 import org.parasift.classify.WebPage;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.train.fit.TooFewRowsException;
-import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.settings.Settings;
 
 /** Trains a {@link MarkupModel} on labelled pages and synthetic variants of them. */
 public final class MarkupTraining {
-    private static final TreeSpec FIRST = new TreeSpec(40, 5, 0.2, 0.8, 0.3, 3, 10);
-    private static final TreeSpec SECOND = new TreeSpec(140, 5, 0.08, 0.8, 0.2, 10, 30);
-
     /** One page in this many also trains as each kind of synthetic variant. */
     private static final int VARIANTS = 8;
 
-    /** The weight of the lines that {@link SyntheticMarkup} adds, and of the page around them. */
-    private static final double ADDED = 1.5;
-
-    private static final double AROUND = 0.15;
-
-    /** Shorter extras are mostly bylines and credits, which are boilerplate. */
-    private static final int SHORTEST_EXTRA = 40;
-
+    private final Settings settings;
     private final BlockTraining<LabelledPage> blocks;
 
     /** Labels the blocks of the pages and extracts their features. Pages that lack most of their ground truth are skipped. */
     public MarkupTraining(List<LabelledPage> pages, long seed) {
-        blocks = new BlockTraining<>(FIRST, SECOND, seed);
+        this(pages, Settings.defaults().with("seed", seed));
+    }
+
+    /** Prepares the pages with the values of a settings file. Internal to Parasift. */
+    public MarkupTraining(List<LabelledPage> pages, Settings settings) {
+        this.settings = settings;
+        blocks = new BlockTraining<>(settings, "markup");
+        double coverage = settings.number("markup.coverage-fraction");
+        double variantWeight = settings.number("markup.variant-weight");
+        long seed = settings.seed();
         SyntheticMarkup synthetic = new SyntheticMarkup(pages, seed);
         Random random = new Random(seed);
         for (LabelledPage page : pages) {
@@ -46,7 +46,7 @@ public final class MarkupTraining {
             int found = IntStream.range(0, story.length)
                     .map(i -> story[i] ? texts.get(i).length() : 0)
                     .sum();
-            if (2 * found <= page.body().length()) {
+            if (found <= coverage * page.body().length()) {
                 continue;
             }
             boolean[] ignored = ignored(page, texts, rows, story);
@@ -66,7 +66,7 @@ public final class MarkupTraining {
                             case 1 -> i -> true;
                             default -> i -> (i >= body[0] - margin && i <= end) || (i > last && i <= last + margin);
                         };
-                add(page, rows.variant(keep, kind == 0), story, i -> ignored[i] ? 0 : 0.5, keep);
+                add(page, rows.variant(keep, kind == 0), story, i -> ignored[i] ? 0 : variantWeight, keep);
             } else if (kind > 3) {
                 List<String> paragraphs =
                         IntStream.of(body).mapToObj(texts::get).toList();
@@ -83,20 +83,25 @@ public final class MarkupTraining {
         boolean[] story = WordGrams.label(texts, source.body());
         boolean[] ignored = ignored(source, texts, rows, story);
         Set<String> real = new HashSet<>(source.blocks());
+        double addedWeight = settings.number("markup.synthetic.added-weight");
+        double pageWeight = settings.number("markup.synthetic.page-weight");
         double[] weights = new double[story.length];
         for (int i = 0; i < story.length; i++) {
             boolean added = !real.contains(texts.get(i));
             String words = added ? WordGrams.spaced(texts.get(i)) : "";
             story[i] |= changed.story().contains(words);
-            weights[i] = changed.story().contains(words)
-                    ? ADDED
-                    : ignored[i] || changed.open().contains(words) ? 0 : added && !story[i] ? ADDED : AROUND;
+            if (changed.story().contains(words)) {
+                weights[i] = addedWeight;
+            } else if (!ignored[i] && !changed.open().contains(words)) {
+                weights[i] = added && !story[i] ? addedWeight : pageWeight;
+            }
         }
         add(source, rows, story, i -> weights[i], i -> true);
     }
 
     /** Returns the blocks that belong to the story although the ground truth omits them. */
-    private static boolean[] ignored(LabelledPage page, List<String> blocks, MarkupRows rows, boolean[] story) {
+    private boolean[] ignored(LabelledPage page, List<String> blocks, MarkupRows rows, boolean[] story) {
+        int shortestExtra = settings.integer("markup.min-extra-characters");
         boolean[] ignored = rows.extras(story);
         Set<String> open = new HashSet<>();
         page.extras().forEach(text -> open.add(WordGrams.spaced(text)));
@@ -106,7 +111,7 @@ public final class MarkupTraining {
                 .filter(i -> ignored[i] || (story[i] && !open.isEmpty()))
                 .forEach(i -> open.remove(WordGrams.spaced(blocks.get(i))));
         for (int i = 0; i < story.length; i++) {
-            boolean mayBeOpen = !open.isEmpty() && rows.length(i) >= SHORTEST_EXTRA;
+            boolean mayBeOpen = !open.isEmpty() && rows.length(i) >= shortestExtra;
             ignored[i] = !story[i] && (ignored[i] || (mayBeOpen && open.remove(WordGrams.spaced(blocks.get(i)))));
         }
         return ignored;
@@ -117,20 +122,25 @@ public final class MarkupTraining {
             LabelledPage page, MarkupRows rows, boolean[] story, IntToDoubleFunction weight, IntPredicate keep) {
         int[] kept = IntStream.range(0, story.length).filter(keep).toArray();
         boolean[] labels = new boolean[kept.length];
-        double total = 2000;
+        double total = settings.integer("markup.block.story-characters");
         for (int i = 0; i < kept.length; i++) {
             labels[i] = story[kept[i]];
             total += labels[i] ? rows.length(i) : 0;
         }
+        double factor = settings.number("markup.block.factor");
+        int max = settings.integer("markup.block.max-characters");
+        int base = settings.integer("markup.block.base-characters");
         double[] weights = new double[kept.length];
         for (int i = 0; i < kept.length; i++) {
-            weights[i] = weight.applyAsDouble(kept[i]) * 50 * (Math.min(600, rows.length(i)) + 20) / total;
+            weights[i] = weight.applyAsDouble(kept[i]) * factor * (Math.min(max, rows.length(i)) + base) / total;
         }
         blocks.add(page, page.site(), rows, labels, weights);
     }
 
     /** Fits a model to the selected pages; throws {@link TooFewRowsException} if they are from fewer than two sites. */
     public MarkupModel fit(Predicate<LabelledPage> selected, Map<String, String> manifest) {
-        return blocks.fit(selected, manifest, 0);
+        Map<String, String> entries = new TreeMap<>(manifest);
+        entries.putAll(settings.only(List.of("seed", "markup")).manifest());
+        return blocks.fit(selected, entries, settings.number("markup.offset"));
     }
 }

@@ -12,6 +12,7 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Trains the word-bigram scores that only the second-stage model reads. Each separates story text from one class of text: anything
@@ -23,34 +24,35 @@ final class AuxiliaryScores {
     private static final Set<String> NOTICES = Set.of(WebPages.NOTICE, "promo", "byline", "furniture");
     private static final int PROSE_WORDS = 8;
 
-    /** The scores for rare classes use one story paragraph in this many. */
-    private static final int STORY_SAMPLE = 3;
-
-    private static final float WRITTEN_WEIGHT = 4;
-
     private final List<Example> rows = new ArrayList<>();
     private final List<Float> weights = new ArrayList<>();
     private final FeatureExtractor words;
-    private final long seed;
+    private final Settings settings;
 
-    private AuxiliaryScores(FeatureExtractor words, long seed) {
+    private AuxiliaryScores(FeatureExtractor words, Settings settings) {
         this.words = words;
-        this.seed = seed;
+        this.settings = settings;
     }
 
     /** Fits the scores, in the order of {@link #NAMES}, on data without Markdown syntax. */
-    static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, long seed) {
+    static List<TextScoreFitter.Score> fit(NewsData data, FeatureExtractor words, Settings settings) {
+        int interval = settings.integer("text-scores.auxiliary.story-interval");
+        float writtenWeight = settings.floatNumber("text-scores.auxiliary.written-weight");
+        float commentWeight = settings.floatNumber("text-scores.comment.real-weight");
+        float noticeWeight = settings.floatNumber("text-scores.notice.real-weight");
+        float boilerplateWeight = settings.floatNumber("text-scores.error-page.boilerplate-weight");
+        float newsWeight = settings.floatNumber("text-scores.error-page.news-weight");
         Set<String> seen = new HashSet<>();
         List<Example> all = data.rows().stream()
                 .filter(row -> row.sure() == Sure.YES && !WrittenTexts.isWritten(row) && seen.add(row.text()))
                 .toList();
-        List<Example> story = sample(all, row -> !NewsData.isSpam(row), STORY_SAMPLE);
+        List<Example> story = sample(all, row -> !NewsData.isSpam(row), interval);
         List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
         List<Example> pageSpam = sample(all, row -> NewsData.isSpam(row) && NewsData.isWebPage(row), 1);
-        if (pageSpam.isEmpty()) { // the web pages are optional
+        if (pageSpam.isEmpty()) { // a fold or a caller's own data may have no web pages
             pageSpam = sample(all, NewsData::isSpam, 1);
         }
-        AuxiliaryScores scores = new AuxiliaryScores(words, seed);
+        AuxiliaryScores scores = new AuxiliaryScores(words, settings);
         List<Example> notices =
                 scores.written(data, WrittenTexts.APPEALS, WrittenTexts.ABOUT, WrittenTexts.BIOGRAPHIES);
         List<Example> lookalikes = scores.written(
@@ -65,23 +67,23 @@ final class AuxiliaryScores {
                         .add(lookalikes, false, 1)
                         .fit(NAMES.get(0)),
                 scores.add(story, false, 1)
-                        .add(sample(prose, row -> row.kind().equals(WebPages.COMMENT), 1), true, 3)
-                        .add(scores.drawn("comments", 400), true, 1)
-                        .add(scores.written(data, WrittenTexts.COMMENTS), true, WRITTEN_WEIGHT)
-                        .add(lookalikes, false, WRITTEN_WEIGHT)
+                        .add(sample(prose, row -> row.kind().equals(WebPages.COMMENT), 1), true, commentWeight)
+                        .add(scores.drawn("comments", "text-scores.comment.template-count"), true, 1)
+                        .add(scores.written(data, WrittenTexts.COMMENTS), true, writtenWeight)
+                        .add(lookalikes, false, writtenWeight)
                         .fit(NAMES.get(1)),
                 scores.add(story, false, 1)
-                        .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 2)
-                        .add(scores.drawn("notices", 1200), true, 1)
-                        .add(notices, true, WRITTEN_WEIGHT)
-                        .add(lookalikes, false, WRITTEN_WEIGHT)
+                        .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, noticeWeight)
+                        .add(scores.drawn("notices", "text-scores.notice.template-count"), true, 1)
+                        .add(notices, true, writtenWeight)
+                        .add(lookalikes, false, writtenWeight)
                         .fit(NAMES.get(2)),
                 scores.add(story, false, 1)
-                        .add(sample(all, NewsData::isSpam, STORY_SAMPLE), false, 0.3f)
-                        .add(scores.drawn("news-of-errors", 600), false, 2)
-                        .add(scores.drawn("error-titles", 1000), true, 1)
-                        .add(scores.drawn("error-lines", 4000), true, 1)
-                        .add(scores.written(data, WrittenTexts.ERRORS), true, WRITTEN_WEIGHT)
+                        .add(sample(all, NewsData::isSpam, interval), false, boilerplateWeight)
+                        .add(scores.drawn("news-of-errors", "text-scores.error-page.news-count"), false, newsWeight)
+                        .add(scores.drawn("error-titles", "text-scores.error-page.title-count"), true, 1)
+                        .add(scores.drawn("error-lines", "text-scores.error-page.line-count"), true, 1)
+                        .add(scores.written(data, WrittenTexts.ERRORS), true, writtenWeight)
                         .add(notices, false, 1)
                         .add(lookalikes, false, 1)
                         .fit(NAMES.get(3)));
@@ -91,16 +93,17 @@ final class AuxiliaryScores {
         return NewsData.everyNth(from.stream().filter(wanted).toList(), 0, step);
     }
 
-    private List<Example> drawn(String list, int count) {
-        SplittableRandom random = new SplittableRandom(seed);
-        return IntStream.range(0, count)
+    /** Fills in templates from a list of {@link Phrases}, as many as a setting says. */
+    private List<Example> drawn(String list, String countKey) {
+        SplittableRandom random = new SplittableRandom(settings.seed());
+        return IntStream.range(0, settings.integer(countKey))
                 .mapToObj(i -> alone(Phrases.draw(list, random), true))
                 .toList();
     }
 
     /** Returns written paragraphs and their sentences, because a classifier scores both. */
     private List<Example> written(NewsData data, WrittenTexts... kinds) {
-        SplittableRandom random = new SplittableRandom(seed);
+        SplittableRandom random = new SplittableRandom(settings.seed());
         return WrittenTexts.in(data, kinds).stream()
                 .map(text -> Phrases.fill(text, random))
                 .flatMap(text -> Stream.concat(Stream.of(text), Sentences.of(text).stream()))
@@ -131,6 +134,6 @@ final class AuxiliaryScores {
         TextScoreFitter fitter = new TextScoreFitter(name, NewsData.LABELS, rows, weight, words);
         rows.clear();
         weights.clear();
-        return fitter.fit(IntStream.range(0, weight.length).toArray(), seed);
+        return fitter.fit(IntStream.range(0, weight.length).toArray(), settings.seed());
     }
 }

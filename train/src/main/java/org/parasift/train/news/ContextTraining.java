@@ -17,67 +17,56 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.settings.Settings;
 
 /** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
 public final class ContextTraining {
-    private static final TreeSpec SITE_SPAM = new TreeSpec(280, 5, 0.13, 0.8, 0.4, 2, 5);
-    private static final TreeSpec FOREIGN_PROSE = new TreeSpec(70, 5, 0.14, 0.8, 0.4, 5, 5);
-
-    /** Synthetic articles and pages for each fold: {@link SyntheticPages}, {@link SyntheticLayouts}, {@link SyntheticArticles}. */
-    private static final int PAGES = 300;
-
-    private static final int LAYOUTS = 500;
-    private static final int SPLICES = 1000;
-    private static final int DAMAGED = 2600;
-
-    /** The weight of labelled articles that were drawn at random, and so resemble what users have. */
-    private static final double WEIGHT_OF_RANDOM = 2;
-
-    private static final double WEIGHT_OF_SPLICES = 0.08;
-    private static final double WEIGHT_OF_LAYOUTS = 0.35;
-    private static final double WEIGHT_OF_PAGES = 0.15;
-    private static final double WEIGHT_OF_WEB = 0.15;
-
     /** The kinds of spam that are spam in any article. */
     private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
-
-    /** The fraction of story paragraphs that the score for unrelated text may drop. */
-    private static final double LOST = 0.002;
 
     /** A base score so low that its output is never the greatest. */
     private static final double NEVER = -1000;
 
-    private final CrossValidation first;
+    private final NewsFolds folds;
+    private final List<Model> first;
+    private final Settings settings;
     private final List<String> columns;
     private final List<ContextTable> tables;
     private final long seed;
 
-    /** Offsets that make 0 an even chance of boilerplate, and make the second score drop {@link #LOST} of the story. */
+    /** Offsets that make 0 an even chance of boilerplate, and make the second score drop a set fraction of the story. */
     private double[] base = {0, 0};
 
     private @Nullable Fitted whole;
 
     /** Extracts the second-stage rows of every fold of the cross-validated first stage. */
     public ContextTraining(CrossValidation first, long seed) {
+        this(first.folds(), first.models(), Settings.defaults().with("seed", seed));
+    }
+
+    /** Extracts the rows, given the first-stage model that was trained without each fold. */
+    ContextTraining(NewsFolds folds, List<Model> first, Settings settings) {
+        this.folds = folds;
         this.first = first;
-        this.seed = seed;
-        this.columns = first.models().get(0).secondColumns();
-        NewsFolds folds = first.folds();
+        this.settings = settings;
+        this.seed = settings.seed();
+        this.columns = first.get(0).secondColumns();
+
         NewsData labelled = folds.data().withoutWebPages();
-        SiteWeights sites = new SiteWeights(labelled.rows());
-        SiteWeights webSites = new SiteWeights(folds.data().pages());
+        SiteWeights sites = new SiteWeights(labelled.rows(), settings);
+        SiteWeights webSites = new SiteWeights(folds.data().pages(), settings);
+        double randomWeight = settings.number("second-stage.random-article-weight");
+        double webWeight = settings.number("second-stage.web-page-weight");
         tables = IntStream.range(0, folds.folds())
                 .parallel()
                 .mapToObj(fold -> {
                     Map<Boolean, List<Example>> isWeb = folds.pages(fold).stream()
                             .filter(row -> !WrittenTexts.isWritten(row))
                             .collect(Collectors.partitioningBy(NewsData::isWebPage));
-                    ContextTable table = new ContextTable(first.models().get(fold), seed + fold);
-                    table.add(
-                            folds.labelled(fold),
-                            row -> sites.of(row) * (labelled.isChosen(row) ? 1 : WEIGHT_OF_RANDOM));
+                    ContextTable table = new ContextTable(first.get(fold), settings, seed + fold);
+                    table.add(folds.labelled(fold), row -> sites.of(row) * (labelled.isChosen(row) ? 1 : randomWeight));
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);
-                    table.addWebPages(isWeb.getOrDefault(true, List.of()), row -> WEIGHT_OF_WEB * webSites.of(row));
+                    table.addWebPages(isWeb.getOrDefault(true, List.of()), row -> webWeight * webSites.of(row));
                     addSynthetic(table, fold);
                     return table;
                 })
@@ -91,6 +80,11 @@ public final class ContextTraining {
      * corrects the extra weight of story lines in training.
      */
     public CrossValidation heldOut(Consumer<String> progress) {
+        return CrossValidation.of(folds, foldModels(progress));
+    }
+
+    /** Trains the models of {@link #heldOut}, without scoring the result. */
+    List<Model> foldModels(Consumer<String> progress) {
         List<Fitted> all = IntStream.range(-1, tables.size())
                 .parallel()
                 .mapToObj(this::fit)
@@ -99,29 +93,29 @@ public final class ContextTraining {
         whole = all.get(0);
         List<Fitted> fitted = all.subList(1, all.size());
         base = new double[] {NEVER, 0};
-        base = new double[] {0, -bar(heldOut(fitted, Model::anySubject))};
+        base = new double[] {0, -foreignThreshold(models(fitted, Model::anySubject))};
         Calibration.Platt platt =
-                NewsDecisions.of(heldOut(fitted, Model::anySubject)).calibration();
+                NewsDecisions.calibration(CrossValidation.ofUnselected(folds, models(fitted, Model::anySubject))
+                        .predictions());
         base[0] = platt.intercept() / platt.slope();
-        return heldOut(fitted, model -> model);
+        return models(fitted, model -> model);
     }
 
-    /** Returns the log-odds that the fraction {@link #LOST} of story paragraphs exceeds. */
-    private static double bar(CrossValidation foreignOnly) {
-        double[] story = foreignOnly.predictions().stream()
-                .filter(row -> !NewsData.isSpam(row.example()))
+    /** Returns the log-odds of unrelated text that only the permitted fraction of story paragraphs exceeds. */
+    private double foreignThreshold(List<Model> foreignOnly) {
+        double[] story = CrossValidation.of(folds, foreignOnly, row -> !NewsData.isSpam(row)).predictions().stream()
                 .mapToDouble(NewsDecisions::spam)
                 .sorted()
                 .toArray();
-        return NewsDecisions.logOdds(story[(int) (story.length * (1 - LOST))]);
+        double kept = 1 - settings.number("second-stage.unrelated.lost-story-fraction");
+        return NewsDecisions.logOdds(story[Math.min(story.length - 1, (int) (story.length * kept))]);
     }
 
-    private CrossValidation heldOut(List<Fitted> fitted, UnaryOperator<Model> form) {
-        List<Model> models = IntStream.range(0, fitted.size())
-                .mapToObj(fold -> first.models().get(fold).withSecondTrees(trees(fitted.get(fold))))
+    private List<Model> models(List<Fitted> fitted, UnaryOperator<Model> form) {
+        return IntStream.range(0, fitted.size())
+                .mapToObj(fold -> first.get(fold).withSecondTrees(trees(fitted.get(fold))))
                 .map(form)
                 .toList();
-        return CrossValidation.of(first.folds(), models);
     }
 
     /** {@return the trees trained on all folds, with the offsets that {@link #heldOut} found} */
@@ -138,8 +132,8 @@ public final class ContextTraining {
 
     private Fitted fit(int without) {
         return new Fitted(
-                fit(without, table -> table.siteSpam, SITE_SPAM),
-                fit(without, table -> table.foreignProse, FOREIGN_PROSE));
+                fit(without, table -> table.siteSpam, settings.trees("second-stage.boilerplate")),
+                fit(without, table -> table.foreignProse, settings.trees("second-stage.unrelated")));
     }
 
     private Trees fit(int without, Function<ContextTable, ColumnTable> part, TreeSpec spec) {
@@ -154,21 +148,32 @@ public final class ContextTraining {
 
     /** Adds synthetic articles and pages, made of the articles and pages of the fold. */
     private void addSynthetic(ContextTable table, int fold) {
-        NewsFolds folds = first.folds();
         NewsData all = folds.data();
         List<String> titles = NewsData.everyNth(all.headlines(), 2, NewsData.HEADLINE_SHARE);
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), folds.raw(fold), titles);
-        SplicingPool pool = SplicingPool.of(held);
+        SplicingPool pool = SplicingPool.of(held, settings);
         List<String> siteLines = held.rows().stream()
                 .filter(row -> row.sure() == Sure.YES && SITE_LINES.contains(row.kind()))
                 .map(Example::text)
                 .distinct()
                 .toList();
         long own = seed + fold;
-        table.addSpliced(SyntheticArticles.make(pool, SPLICES, own), WEIGHT_OF_SPLICES);
-        table.add(SyntheticLayouts.make(pool, siteLines, LAYOUTS, own), row -> WEIGHT_OF_LAYOUTS);
+        int splices = settings.integer("second-stage.splice-count");
+        table.addSpliced(
+                SyntheticArticles.make(pool, splices, settings, own), settings.number("second-stage.splice-weight"));
+
+        int layouts = settings.integer("second-stage.layout-count");
+        double layoutWeight = settings.number("second-stage.layout-weight");
+        table.add(SyntheticLayouts.make(pool, siteLines, layouts, own), row -> layoutWeight);
+
         NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
-        table.add(SyntheticDamage.make(withTitles, DAMAGED, own), SyntheticDamage::weight);
-        table.addPages(SyntheticPages.make(withTitles.withoutWebPages(), PAGES, own), WEIGHT_OF_PAGES);
+        int damaged = settings.integer("second-stage.damage.count");
+        table.add(
+                SyntheticDamage.make(withTitles, damaged, settings, own), row -> SyntheticDamage.weight(row, settings));
+
+        int pages = settings.integer("second-stage.page-count");
+        table.addPages(
+                SyntheticPages.make(withTitles.withoutWebPages(), pages, own),
+                settings.number("second-stage.page-weight"));
     }
 }

@@ -9,38 +9,30 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.parasift.features.Lexicon;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Trains word vectors so that a paragraph is nearer to the rest of its own article than to other articles. In a batch, one
  * paragraph of each article has to find the rest of its article among those of all, by the softmax of cosines (InfoNCE: van den
  * Oord, Li and Vinyals 2018; on bags of words as in StarSpace: Wu et al. 2018), with AdaGrad (Duchi et al. 2011) and a falling
- * learning rate. Half of the batches have articles that are near each other, as hard negatives. The same articles, vectors and
+ * learning rate. Some batches have articles that are near each other, as hard negatives. The same articles, vectors and
  * seed give the same result.
  */
 final class ContrastiveTuning {
-    private static final int BATCH = 128;
-    private static final double RATE = 0.02;
-    private static final double TEMPERATURE = 0.2;
-
-    /** The fraction of words that survive word dropout, so that no single word identifies an article. */
-    private static final double WORDS_SEEN = 0.6;
-
-    /** The fraction of batches with hard negatives: the nearest among {@link #CANDIDATES} times as many articles. */
-    private static final double NEAR_SHARE = 0.5;
-
-    private static final int CANDIDATES = 8;
-
     private static final int FEWEST_PARAGRAPHS = 4;
     private static final int FEWEST_ARTICLES = 16;
 
-    /** The maximum number of random paragraphs that represent the rest of an article. */
-    private static final int MAX_OTHERS = 8;
-
-    /** The maximum number of draws that an article adds to an epoch, at one per paragraph. */
-    private static final int MAX_DRAWS = 40;
-
     private static final float FIRST_SQUARE = 1e-8f;
     private static final float SHORTEST = 1e-6f;
+
+    private final int batchSize;
+    private final double learningRate;
+    private final double temperature;
+    private final double keptWords;
+    private final double hardBatches;
+    private final int hardSampleSize;
+    private final int contextParagraphs;
+    private final int maxParagraphs;
 
     private final int[][][] articles;
     private final float[][] vectors;
@@ -50,7 +42,15 @@ final class ContrastiveTuning {
     private final float[][] squares;
     private final BitSet touched = new BitSet();
 
-    private ContrastiveTuning(int[][][] articles, float[][] vectors, long seed) {
+    private ContrastiveTuning(int[][][] articles, float[][] vectors, Settings settings, long seed) {
+        this.batchSize = settings.integer("word-vectors.contrastive.batch-size");
+        this.learningRate = settings.number("word-vectors.contrastive.learning-rate");
+        this.temperature = settings.number("word-vectors.contrastive.temperature");
+        this.keptWords = settings.number("word-vectors.contrastive.kept-word-fraction");
+        this.hardBatches = settings.number("word-vectors.contrastive.hard-batch-fraction");
+        this.hardSampleSize = settings.integer("word-vectors.contrastive.hard-sample-size");
+        this.contextParagraphs = settings.integer("word-vectors.contrastive.context-paragraphs");
+        this.maxParagraphs = settings.integer("word-vectors.contrastive.max-paragraphs");
         this.articles = articles;
         this.vectors = vectors;
         this.dimensions = vectors[0].length;
@@ -69,7 +69,7 @@ final class ContrastiveTuning {
      * @param articles of each the words of its prose paragraphs, as rows of {@code vectors}
      * @param epochs of about as many draws as there are paragraphs, of articles drawn evenly; 0 leaves the vectors as they are
      */
-    static void tune(List<int[][]> articles, float[][] vectors, int epochs, long seed) {
+    static void tune(List<int[][]> articles, float[][] vectors, int epochs, Settings settings, long seed) {
         if (epochs == 0 || vectors.length == 0) {
             return;
         }
@@ -86,22 +86,23 @@ final class ContrastiveTuning {
                 .filter(article -> article.length >= FEWEST_PARAGRAPHS)
                 .toArray(int[][][]::new);
         if (some.length >= FEWEST_ARTICLES) {
-            new ContrastiveTuning(some, vectors, seed).run(epochs);
+            new ContrastiveTuning(some, vectors, settings, seed).run(epochs);
         }
     }
 
     private void run(int epochs) {
         int draws = Arrays.stream(articles)
-                .mapToInt(article -> Math.min(MAX_DRAWS, article.length))
+                .mapToInt(article -> Math.min(maxParagraphs, article.length))
                 .sum();
-        int steps = Math.max(1, draws / BATCH);
+        int steps = Math.max(1, draws / batchSize);
         for (int epoch = 0; epoch < epochs; epoch++) {
             float[][] directions = directions();
             for (int step = 0; step < steps; step++) {
                 double done = (epoch * (double) steps + step) / ((double) epochs * steps);
-                int[] batch = random.nextDouble() < NEAR_SHARE ? nearestArticles(directions) : randomArticles(BATCH);
+                int[] batch =
+                        random.nextDouble() < hardBatches ? nearestArticles(directions) : randomArticles(batchSize);
                 addGradients(batch);
-                step((float) (RATE * (1 - done)));
+                step((float) (learningRate * (1 - done)));
             }
         }
     }
@@ -115,8 +116,9 @@ final class ContrastiveTuning {
     /** Returns the nearest neighbours of one article within a random sample. */
     private int[] nearestArticles(float[][] directions) {
         float[] centre = directions[random.nextInt(articles.length)];
-        int[] candidates =
-                Arrays.stream(randomArticles(CANDIDATES * BATCH)).distinct().toArray();
+        int[] candidates = Arrays.stream(randomArticles(hardSampleSize * batchSize))
+                .distinct()
+                .toArray();
         float[] cosines = new float[articles.length];
         for (int candidate : candidates) {
             cosines[candidate] = Lexicon.dot(directions[candidate], centre);
@@ -125,7 +127,7 @@ final class ContrastiveTuning {
                 .boxed()
                 .sorted(Comparator.comparingDouble((Integer candidate) -> -cosines[candidate])
                         .thenComparing(candidate -> candidate))
-                .limit(BATCH)
+                .limit(batchSize)
                 .mapToInt(Integer::intValue)
                 .toArray();
     }
@@ -167,11 +169,11 @@ final class ContrastiveTuning {
             for (int j = 0; j < batch.length; j++) {
                 // Cosines are at most 1, so this neither overflows nor vanishes.
                 boolean counts = j == i || batch[j] != batch[i];
-                shares[j] = counts ? StrictMath.exp(products[j] / TEMPERATURE) : 0;
+                shares[j] = counts ? StrictMath.exp(products[j] / temperature) : 0;
                 sum += shares[j];
             }
             for (int j = 0; j < batch.length; j++) {
-                float slope = (float) ((shares[j] / sum - (i == j ? 1 : 0)) / TEMPERATURE);
+                float slope = (float) ((shares[j] / sum - (i == j ? 1 : 0)) / temperature);
                 add(slope, rests.directions[j], paragraphs.slopes[i]);
                 add(slope, paragraphs.directions[i], rests.slopes[j]);
             }
@@ -184,10 +186,10 @@ final class ContrastiveTuning {
     private int[][] others(int[][] article, int own) {
         List<int[]> others = new ArrayList<>(Arrays.asList(article));
         others.remove(own);
-        for (int i = 0; i < MAX_OTHERS && others.size() > MAX_OTHERS; i++) {
+        for (int i = 0; i < contextParagraphs && others.size() > contextParagraphs; i++) {
             Collections.swap(others, i, i + random.nextInt(others.size() - i));
         }
-        return others.stream().limit(MAX_OTHERS).map(this::seen).toArray(int[][]::new);
+        return others.stream().limit(contextParagraphs).map(this::seen).toArray(int[][]::new);
     }
 
     private int[] seen(int[] words) {
@@ -195,7 +197,7 @@ final class ContrastiveTuning {
         int size = 0;
         for (int word : words) {
             seen[size] = word;
-            size += random.nextDouble() < WORDS_SEEN ? 1 : 0;
+            size += random.nextDouble() < keptWords ? 1 : 0;
         }
         return Arrays.copyOf(seen, size);
     }

@@ -28,24 +28,42 @@ public record CrossValidation(NewsFolds folds, List<ParagraphClassifier> classif
     /** Trains a model for each fold, calling {@code trainer} from up to {@code threads} threads. */
     public static CrossValidation fit(
             NewsFolds folds, Function<NewsData, Model> trainer, int threads, Consumer<String> progress) {
-        return of(folds, new CrossValidator(threads).map(folds.folds(), fold -> {
-                    long start = System.nanoTime();
-                    Model model = trainer.apply(folds.train(fold));
-                    progress.accept("by " + folds.name() + ", fold " + (fold + 1) + " of " + folds.folds() + ": "
-                            + (System.nanoTime() - start) / 1_000_000_000L + " s");
-                    return model;
-                }));
+        return of(folds, fitModels(folds, trainer, threads, progress));
+    }
+
+    /** Trains like {@link #fit}, without scoring the models. */
+    static List<Model> fitModels(
+            NewsFolds folds, Function<NewsData, Model> trainer, int threads, Consumer<String> progress) {
+        return new CrossValidator(threads).map(folds.folds(), fold -> {
+            long start = System.nanoTime();
+            Model model = trainer.apply(folds.train(fold));
+            progress.accept("by " + folds.name() + ", fold " + (fold + 1) + " of " + folds.folds() + ": "
+                    + (System.nanoTime() - start) / 1_000_000_000L + " s");
+            return model;
+        });
     }
 
     /** Scores models that are already trained, one per fold. */
     public static CrossValidation of(NewsFolds folds, List<Model> models) {
+        return of(folds, models, row -> true);
+    }
+
+    /** Scores trained models on the selected rows only, which is faster than {@link #where}. */
+    static CrossValidation of(NewsFolds folds, List<Model> models, Predicate<Example> wanted) {
         List<Prediction> predictions = new CrossValidator(1).predictions(folds.folds(), fold -> {
-            List<Example> test =
-                    folds.labelled(fold).stream().filter(Example::counts).toList();
+            List<Example> test = folds.labelled(fold).stream()
+                    .filter(Example::counts)
+                    .filter(wanted)
+                    .toList();
             return CrossValidator.Fold.of(models.get(fold), NewsData.LABELS, test);
         });
         return new CrossValidation(
                 folds, models.stream().map(ParagraphClassifier::of).toList(), predictions);
+    }
+
+    /** Scores trained models on the randomly selected articles, from which calibration is learned. */
+    static CrossValidation ofUnselected(NewsFolds folds, List<Model> models) {
+        return of(folds, models, row -> !folds.data().isChosen(row));
     }
 
     /** Returns the model of each fold. */

@@ -3,7 +3,6 @@ package org.parasift.train.news;
 import static org.parasift.train.news.SyntheticParagraph.own;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -20,13 +19,14 @@ import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
+import org.parasift.train.internal.settings.Settings;
 
 /** The named sets of rows on which the built-in model's metrics are reported. None was selected for its content. */
 public record HeldOutSets(Map<String, List<Example>> sets) {
     private static final int UNUSUAL = 400;
 
     /**
-     * Reads the sets whose files exist: older articles with the revised labels of {@code data}, recent articles
+     * Reads the sets: older articles with the revised labels of {@code data}, recent articles
      * (including those whose licence forbids training), and whole pages by format.
      */
     public static HeldOutSets read(Path folder, NewsData data) throws IOException {
@@ -64,7 +64,8 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
     public static List<Example> unusual(NewsFolds folds, int fold, List<String> foreign, long seed) {
         NewsData all = folds.data();
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), all.raw(), all.headlines());
-        List<Example> rows = new ArrayList<>(SyntheticDamage.make(held, UNUSUAL, -1 - seed - fold));
+        List<Example> rows =
+                new ArrayList<>(SyntheticDamage.make(held, UNUSUAL, Settings.defaults(), -1 - seed - fold));
         SplittableRandom random = new SplittableRandom(seed + fold);
         Example.byArticle(folds.labelled(fold)).values().stream()
                 .limit(UNUSUAL / 4)
@@ -89,9 +90,7 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
     /** Reads a file's articles, with the value of a column in place of their site. */
     private static Map<String, List<Example>> articles(Path file, String column) throws IOException {
         CsvColumns columns = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", column);
-        return Files.exists(file)
-                ? Example.byArticle(CorpusReader.readCsv(file, columns).examples())
-                : Map.of();
+        return Example.byArticle(CorpusReader.readCsv(file, columns).examples());
     }
 
     /**

@@ -14,6 +14,7 @@ import org.parasift.text.Paragraph;
 import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Learns a {@link Lexicon}, the idf and a vector for each content word, from unlabelled articles. The vectors are the
@@ -21,8 +22,6 @@ import org.parasift.token.Tokens;
  * Goldberg and Dagan 2015). They are scaled to the word's idf and refined by {@link ContrastiveTuning}.
  */
 final class LexiconLearner {
-    private static final int MIN_ARTICLES = 3;
-
     /** Shorter paragraphs say too little about their article. */
     private static final int PROSE_WORDS = 8;
 
@@ -30,13 +29,20 @@ final class LexiconLearner {
 
     /** Learns up to {@code words} frequent words. Small data gives fewer dimensions, and 0 dimensions gives no vectors. */
     static Lexicon learn(
-            List<Article> articles, Tokenizer tokenizer, int words, int dimensions, int epochs, long seed) {
+            List<Article> articles,
+            Tokenizer tokenizer,
+            int words,
+            int dimensions,
+            int epochs,
+            Settings settings,
+            long seed) {
+        int minArticles = settings.integer("word-vectors.min-articles");
         Map<Long, Integer> frequency = new HashMap<>();
         for (Article article : articles) {
             contentWords(article, tokenizer).forEach(word -> frequency.merge(word, 1, Integer::sum));
         }
         long[] keys = frequency.entrySet().stream()
-                .filter(entry -> entry.getValue() >= MIN_ARTICLES)
+                .filter(entry -> entry.getValue() >= minArticles)
                 .sorted(Map.Entry.<Long, Integer>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
                 .limit(words)
                 .mapToLong(Map.Entry::getKey)
@@ -51,17 +57,17 @@ final class LexiconLearner {
         for (int i = 0; i < keys.length; i++) {
             idf[i] = (float) StrictMath.log((documents + 1.0) / (frequency.getOrDefault(keys[i], 0) + 1.0));
         }
-        float unknown = (float) StrictMath.log((documents + 1.0) / MIN_ARTICLES);
+        float unknown = (float) StrictMath.log((documents + 1.0) / minArticles);
         // Few articles or words span few dimensions; what is beyond them would be noise.
         int some = Math.min(dimensions, Math.min(prose.size(), keys.length) / 2 - SparseMatrix.SPARE);
         if (some <= 0) {
             return Lexicon.learned(unknown, keys, idf, new float[0][]);
         }
-        float[][] vectors = PmiMatrix.of(prose, keys.length).columnVectors(some, seed);
+        float[][] vectors = PmiMatrix.of(prose, keys.length, settings).columnVectors(some, seed);
         for (int word = 0; word < keys.length; word++) {
             stretch(vectors[word], idf[word]);
         }
-        ContrastiveTuning.tune(prose, vectors, epochs, seed);
+        ContrastiveTuning.tune(prose, vectors, epochs, settings, seed);
         return Lexicon.learned(unknown, keys, idf, vectors);
     }
 

@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,16 +22,16 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
- * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv} and {@code articles-raw.jsonl.gz}. It may contain
- * {@code fresh-articles.csv}, {@code fresh-pages.csv}, {@link RecentArticles} and web pages in {@code html/}. Label files refer to its
- * paragraphs by article ID and index.
+ * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv}, {@code articles-raw.jsonl.gz}, {@code
+ * fresh-articles.csv}, {@code fresh-pages.csv} and the web pages in {@code html/}, and the {@link RecentArticles} if
+ * they are labelled. Label files refer to its paragraphs by article ID and index.
  */
 public final class NewsDataReader {
-
     private static final List<ArticleSubject> SUBJECTS =
             List.of(ArticleSubject.GEOPOLITICS, ArticleSubject.MIXED, ArticleSubject.OTHER);
 
@@ -47,11 +46,19 @@ public final class NewsDataReader {
 
     private final TreeMap<String, String> hashes = new TreeMap<>();
 
-    private NewsDataReader() {}
+    private final Settings settings;
+
+    private NewsDataReader(Settings settings) {
+        this.settings = settings;
+    }
 
     /** Reads a data folder and its label files; throws {@link InputException} if a file is invalid. */
     public static NewsData read(Path folder, LabelFiles labels) throws IOException {
-        return new NewsDataReader().all(folder, labels);
+        return read(folder, labels, Settings.defaults());
+    }
+
+    static NewsData read(Path folder, LabelFiles labels, Settings settings) throws IOException {
+        return new NewsDataReader(settings).all(folder, labels);
     }
 
     private NewsData all(Path folder, LabelFiles labelFiles) throws IOException {
@@ -89,15 +96,7 @@ public final class NewsDataReader {
         pages.stream().filter(row -> !chosen.contains(row.article().id())).forEach(pagesRead::add);
         pagesRead.addAll(fresh(folder.resolve("fresh-pages.csv")));
         for (String name : WEB_PAGES) {
-            if (Files.exists(folder.resolve(name))) {
-                List<JsonNode> records = new ArrayList<>();
-                JsonLines.read(folder.resolve(name), List.of(), hashes, (page, line) -> records.add(page));
-                records.parallelStream()
-                        .filter(page -> page.path("language").asText().equals("en"))
-                        .map(page -> WebPages.rows(
-                                page, NewsData.domain(page.path("site").asText())))
-                        .forEachOrdered(pagesRead::addAll);
-            }
+            pagesRead.addAll(englishWebPages(folder.resolve(name)));
         }
         if (labelFiles.topicFolder().isPresent()) {
             pagesRead.addAll(WrittenTexts.read(labelFiles.topicFolder().get(), hashes));
@@ -111,6 +110,16 @@ public final class NewsDataReader {
         Map<String, Integer> clusters = NewsData.clusters(labelled, pagesRead, raw);
         return new NewsData(labelled, pagesRead, raw, titles, clickbait, clusters, chosen, hashes)
                 .withoutSites(recent.testSites());
+    }
+
+    private List<Example> englishWebPages(Path file) throws IOException {
+        List<JsonNode> records = new ArrayList<>();
+        JsonLines.read(file, List.of(), hashes, (page, line) -> records.add(page));
+        return records.parallelStream()
+                .filter(page -> page.path("language").asText().equals("en"))
+                .flatMap(page ->
+                        WebPages.rows(page, NewsData.domain(page.path("site").asText()), settings).stream())
+                .toList();
     }
 
     private void revise(List<Example> rows, Path file) throws IOException {
@@ -130,11 +139,8 @@ public final class NewsDataReader {
         return corpus.examples();
     }
 
-    /** Reads the recent texts whose licence permits training, or none if the file does not exist. */
+    /** Reads the recent texts whose licence permits training. */
     private List<Example> fresh(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return List.of();
-        }
         CsvColumns byLicence = new CsvColumns("article", "paragraph", "label", "text", "kind", "sure", "licence");
         Set<String> unlicensed = csv(file, byLicence).stream()
                 .filter(row -> row.site().equals("none"))

@@ -8,6 +8,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.eval.Tuning;
 import org.parasift.train.fit.PlattScaling;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * The Platt calibration and decision thresholds of a news model. Both are learned from held-out sites, because a model
@@ -15,15 +16,7 @@ import org.parasift.train.fit.PlattScaling;
  */
 public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy) {
     /** The on-topic recall that the drop threshold must reach on held-out rows. */
-    public static final double KEPT = 0.99;
-
-    /** The on-topic recall of the built-in model on held-out rows, as a point estimate. */
-    private static final double BUILT_IN_KEPT = 0.995;
-
-    private static final double EVEN = 0.5;
-
-    /** The spam probability from which a kept paragraph is marked for review. */
-    private static final double REVIEW = 0.2;
+    public static final double KEPT = Settings.defaults().number("calibration.min-recall");
 
     /** Probabilities are held this far from 0 and 1, where log-odds are infinite. */
     private static final double CERTAIN = 1e-9;
@@ -50,27 +43,44 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
 
     /** Learns from uncalibrated held-out predictions for rows of both labels. */
     public static NewsDecisions of(List<Prediction> heldOut) {
+        return of(heldOut, Settings.defaults());
+    }
+
+    private static NewsDecisions of(List<Prediction> heldOut, Settings settings) {
+        Calibration.Platt calibration = calibration(heldOut);
+        List<Prediction> calibrated =
+                heldOut.stream().map(row -> calibrated(row, calibration)).toList();
+        Tuning.MinKept recall = new Tuning.MinKept(settings.number("calibration.min-recall"));
+        double drop = Math.max(
+                settings.number("calibration.min-drop-threshold"),
+                Tuning.thresholdByRow(NewsData.LABELS, calibrated, recall));
+        double review = settings.number("calibration.review-threshold");
+        return new NewsDecisions(calibration, new DecisionPolicy(NewsData.SPAM, review, drop));
+    }
+
+    /** Fits the calibration alone. */
+    static Calibration.Platt calibration(List<Prediction> heldOut) {
         double[] margin = new double[heldOut.size()];
         boolean[] truth = new boolean[margin.length];
         for (int i = 0; i < margin.length; i++) {
             margin[i] = logOdds(Math.min(1 - CERTAIN, Math.max(CERTAIN, spam(heldOut.get(i)))));
             truth[i] = NewsData.isSpam(heldOut.get(i).example());
         }
-        Calibration.Platt calibration = PlattScaling.fit(margin, truth);
-        List<Prediction> calibrated =
-                heldOut.stream().map(row -> calibrated(row, calibration)).toList();
-        // A paragraph that is more probably on-topic is never dropped, even if the recall would allow it.
-        double drop = Math.max(EVEN, Tuning.thresholdByRow(NewsData.LABELS, calibrated, new Tuning.MinKept(KEPT)));
-        return new NewsDecisions(calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, drop));
+        return PlattScaling.fit(margin, truth);
     }
 
     /** Learns the built-in model's calibration and thresholds from cross-validation by site, without a topic filter. */
     public static NewsDecisions ofBuiltIn(CrossValidation heldOut) {
+        return ofBuiltIn(heldOut, Settings.defaults());
+    }
+
+    static NewsDecisions ofBuiltIn(CrossValidation heldOut, Settings settings) {
         List<Prediction> rows = unselected(heldOut);
-        NewsDecisions usual = of(rows);
-        double drop = Scores.thresholdKeeping(NewsData.LABELS, usual.calibrate(rows), BUILT_IN_KEPT);
+        NewsDecisions usual = of(rows, settings);
+        double recall = settings.number("calibration.target-recall");
+        double drop = Scores.thresholdKeeping(NewsData.LABELS, usual.calibrate(rows), recall);
         double rounded = Math.ceil(Math.max(drop, usual.policy.drop()) * 10_000) / 10_000;
-        return new NewsDecisions(usual.calibration, new DecisionPolicy(NewsData.SPAM, REVIEW, rounded));
+        return new NewsDecisions(usual.calibration, new DecisionPolicy(NewsData.SPAM, usual.policy.review(), rounded));
     }
 
     /** Returns a model with this calibration and these thresholds. */
@@ -85,6 +95,11 @@ public record NewsDecisions(Calibration.Platt calibration, DecisionPolicy policy
 
     List<Prediction> calibrate(List<Prediction> predictions) {
         return predictions.stream().map(this::applyTo).toList();
+    }
+
+    /** Computes the metrics of the randomly selected articles after calibration. */
+    Scores scores(CrossValidation heldOut, long seed) {
+        return Scores.of(NewsData.LABELS, calibrate(unselected(heldOut)), seed);
     }
 
     static double logOdds(double probability) {

@@ -24,9 +24,11 @@ import org.parasift.features.Orders;
 import org.parasift.features.Weighting;
 import org.parasift.token.Tailoring;
 import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.settings.Settings;
 
 /**
- * The hyperparameters of a news model's first stage. The defaults were selected by cross-validation by site.
+ * The hyperparameters of a news model's first stage. The defaults come from the settings file of the built-in
+ * model, which {@code parasift train --print-settings} prints.
  *
  * @param trees the boosting parameters for the boilerplate score
  * @param splices the number of synthetic articles from which teasers and repeats are learned
@@ -69,10 +71,10 @@ public record NewsSettings(
     static final String SUBJECT_SCORE = "other-subjects";
 
     public static final NewsSettings USUAL =
-            defaults(Optional.of(new Subject(new TreeSpec(60, 2, 0.1, 0.8, 1, 60, 2), 2.1, 0.7)), false);
+            of(Settings.defaults(), Optional.of(new Subject(new TreeSpec(60, 2, 0.1, 0.8, 1, 60, 2), 2.1, 0.7)), false);
 
     /** The settings of the built-in model. Topics are left to a separate article-level model. */
-    public static final NewsSettings BUILT_IN = defaults(Optional.empty(), true);
+    public static final NewsSettings BUILT_IN = builtIn(Settings.defaults());
 
     /**
      * The settings of the trees that detect text from unrelated articles. They are a separate ensemble so that this
@@ -151,12 +153,34 @@ public record NewsSettings(
                 false);
     }
 
-    private static NewsSettings defaults(Optional<Subject> subject, boolean auxiliary) {
-        TreeSpec trees = new TreeSpec(120, 5, 0.13, 0.8, 0.4, 2, 2);
-        Optional<Foreign> foreign =
-                Optional.of(new Foreign(new TreeSpec(120, 5, 0.15, 0.8, 0.4, 2, 2), 6000, 0.3f, -0.3, 1.5, 0.8));
+    /** Takes the values for the built-in model, which uses neither self-training nor a line memory, from a settings file. */
+    static NewsSettings builtIn(Settings settings) {
+        return of(settings, Optional.empty(), true);
+    }
+
+    private static NewsSettings of(Settings settings, Optional<Subject> subject, boolean auxiliary) {
+        Foreign foreign = new Foreign(
+                settings.trees("first-stage.unrelated"),
+                settings.integer("first-stage.unrelated.splice-count"),
+                settings.floatNumber("first-stage.unrelated.splice-weight"),
+                settings.number("first-stage.unrelated.offset"),
+                settings.number("first-stage.unrelated.factor"),
+                settings.number("first-stage.unrelated.run-bonus"));
         return new NewsSettings(
-                trees, 2400, 0.03f, 0.3f, 0.25f, foreign, subject, 0, 40_000, 64, 4, 150_000, false, Set.of(),
+                settings.trees("first-stage.boilerplate"),
+                settings.integer("first-stage.boilerplate.splice-count"),
+                settings.floatNumber("first-stage.boilerplate.splice-weight"),
+                settings.floatNumber("first-stage.boilerplate.repeat-weight"),
+                settings.floatNumber("first-stage.boilerplate.teaser-weight"),
+                Optional.of(foreign),
+                subject,
+                /* selfWeight= */ 0,
+                settings.integer("word-vectors.lexicon-size"),
+                settings.integer("word-vectors.vector-size"),
+                settings.integer("word-vectors.contrastive.epochs"),
+                settings.integer("text-scores.vocabulary-size"),
+                /* memory= */ false,
+                Set.copyOf(settings.list("first-stage.omitted-features")),
                 auxiliary);
     }
 

@@ -24,6 +24,7 @@ import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.fit.TreeFitter;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.NewsSettings.Foreign;
 import org.parasift.train.news.NewsSettings.Subject;
 
@@ -32,17 +33,6 @@ import org.parasift.train.news.NewsSettings.Subject;
  * for boilerplate, for text from unrelated articles and optionally for off-topic articles. Training is deterministic.
  */
 public final class NewsTrainer {
-    /** More spliced articles per host add no information. */
-    private static final int SPLICES_OF_A_HOST = 5;
-
-    /** Boilerplate does not depend on the article's topic, and the auxiliary scores have seen the training rows. */
-    private static final Pattern HIDDEN_FROM_SITE_SPAM =
-            Pattern.compile("text:(other-subjects.*|" + String.join("|", AuxiliaryScores.NAMES) + ")");
-
-    /** Boilerplate columns, from which the trees for unrelated text would learn artefacts of {@link SyntheticArticles}. */
-    private static final Pattern HIDDEN_FROM_FOREIGN_PROSE =
-            Pattern.compile("(text:(?!other-subjects)|runs:|cues:|memory:).*");
-
     /** Paragraph-level columns, which say nothing about the article's topic. */
     private static final Pattern HIDDEN_FROM_SUBJECT =
             Pattern.compile("(?!text:other-subjects-(article|lead|whole)$).*");
@@ -61,11 +51,16 @@ public final class NewsTrainer {
 
     /** Trains a model with the word vectors from {@link UnsupervisedKnowledge#learn}. */
     public static Model fit(NewsData data, UnsupervisedKnowledge known, NewsSettings settings, long seed) {
+        return fit(data, known, settings, Settings.defaults().with("seed", seed));
+    }
+
+    /** Trains a model with {@code recipe}, and takes the values that it lacks from {@code settings}. */
+    static Model fit(NewsData data, UnsupervisedKnowledge known, NewsSettings recipe, Settings settings) {
         NewsData plain = data.withoutMarkdown();
-        List<TextScoreFitter.Score> auxiliary = settings.auxiliaryScores()
-                ? AuxiliaryScores.fit(plain, settings.textRecipe().compile(), seed)
+        List<TextScoreFitter.Score> auxiliary = recipe.auxiliaryScores()
+                ? AuxiliaryScores.fit(plain, recipe.textRecipe().compile(), settings)
                 : List.of();
-        return fit(plain.withoutWebPages(), known, auxiliary, settings, seed);
+        return fit(plain.withoutWebPages(), known, auxiliary, recipe, settings);
     }
 
     /**
@@ -82,60 +77,64 @@ public final class NewsTrainer {
             NewsData data,
             UnsupervisedKnowledge known,
             List<TextScoreFitter.Score> auxiliary,
-            NewsSettings settings,
-            long seed) {
-        Set<RawArticle> spliced = new HashSet<>(SplicingPool.spliced(data));
+            NewsSettings recipe,
+            Settings settings) {
+        long seed = settings.seed();
+        Set<RawArticle> spliced = new HashSet<>(SplicingPool.spliced(data, settings));
         List<RawArticle> others =
                 data.raw().stream().filter(raw -> !spliced.contains(raw)).toList();
-        List<Example> sure = settings.selfWeight() == 0
+        List<Example> sure = recipe.selfWeight() == 0
                 ? List.of()
-                : SelfTraining.label(fit(data, known, auxiliary, settings.siteSpam(), seed), data, others);
-        TextScoreTraining texts = new TextScoreTraining(data, others, sure, auxiliary, settings, seed);
+                : SelfTraining.label(fit(data, known, auxiliary, recipe.siteSpam(), settings), data, others);
+        TextScoreTraining texts = new TextScoreTraining(data, others, sure, auxiliary, recipe, settings);
         int most = Math.max(
-                settings.splices(), settings.foreign().map(Foreign::splices).orElse(0));
-        List<Example> synthetic = synthetic(data, most, seed);
-        List<Example> bySubject = settings.subject().isPresent() ? bySubject(data.raw(), seed) : List.of();
-        SiteWeights sites = new SiteWeights(data.labelled());
+                recipe.splices(), recipe.foreign().map(Foreign::splices).orElse(0));
+        List<Example> synthetic = synthetic(data, most, settings);
+        List<Example> bySubject = recipe.subject().isPresent() ? bySubject(data.raw(), seed) : List.of();
+        SiteWeights sites = new SiteWeights(data.labelled(), settings);
+        double pageWeight = settings.number("first-stage.boilerplate.page-weight");
 
-        FeatureRecipe recipe = settings.recipe();
-        ColumnTable siteSpam = new ColumnTable(settings.columns(), HIDDEN_FROM_SITE_SPAM);
-        ColumnTable foreignProse = new ColumnTable(settings.columns(), HIDDEN_FROM_FOREIGN_PROSE);
-        ColumnTable subjects = new ColumnTable(settings.columns(), HIDDEN_FROM_SUBJECT);
-        for (int fold = 0; fold < TextScoreTraining.FOLDS; fold++) {
+        FeatureRecipe features = recipe.recipe();
+        ColumnTable siteSpam =
+                new ColumnTable(recipe.columns(), settings.pattern("first-stage.boilerplate.hidden-columns"));
+        ColumnTable foreignProse =
+                new ColumnTable(recipe.columns(), settings.pattern("first-stage.unrelated.hidden-columns"));
+        ColumnTable subjects = new ColumnTable(recipe.columns(), HIDDEN_FROM_SUBJECT);
+        for (int fold = 0; fold < texts.folds(); fold++) {
             // Rows get text scores that were trained without their site; others would be too good, and trees would
             // overfit.
-            FeatureExtractor extractor = recipe.compile(known.growing().with(texts.without(fold)));
-            List<Example> splices = ofFold(fold, synthetic);
-            add(siteSpam, ofFold(fold, data.labelled()), sites::of, extractor);
-            add(siteSpam, ofFold(fold, data.pages()), row -> 1, extractor);
-            add(siteSpam, first(splices, settings.splices()), row -> weight(row.kind(), settings), extractor);
-            if (settings.foreign().isPresent()) {
-                Foreign how = settings.foreign().get();
-                add(foreignProse, ofFold(fold, data.rows()), row -> NewsData.isSpam(row) ? 0 : 1, extractor);
+            FeatureExtractor extractor = features.compile(known.growing().with(texts.without(fold)));
+            List<Example> splices = texts.inFold(fold, synthetic);
+            add(siteSpam, texts.inFold(fold, data.labelled()), sites::of, extractor);
+            add(siteSpam, texts.inFold(fold, data.pages()), row -> pageWeight, extractor);
+            add(siteSpam, first(splices, recipe.splices()), row -> weight(row.kind(), recipe, settings), extractor);
+            if (recipe.foreign().isPresent()) {
+                Foreign how = recipe.foreign().get();
+                add(foreignProse, texts.inFold(fold, data.rows()), row -> NewsData.isSpam(row) ? 0 : 1, extractor);
                 ToDoubleFunction<Example> weight =
                         row -> NewsData.isSpam(row) && !row.kind().equals(SyntheticArticles.BLURB) ? 0 : how.weight();
                 add(foreignProse, first(splices, how.splices()), weight, extractor);
             }
-            add(subjects, ofFold(fold, bySubject), row -> 1, extractor);
-            add(subjects, ofFold(fold, texts.otherPages), row -> 1, extractor);
+            add(subjects, texts.inFold(fold, bySubject), row -> 1, extractor);
+            add(subjects, texts.inFold(fold, texts.otherPages), row -> 1, extractor);
         }
 
         Knowledge knowledge = known.serving().with(texts.without(-1));
-        Trees siteTrees = TreeFitter.fit(siteSpam, settings.trees(), seed);
-        if (settings.foreign().isEmpty()) {
-            return Model.trees(recipe, NewsData.LABELS, Link.SOFTMAX, siteTrees, knowledge);
+        Trees siteTrees = TreeFitter.fit(siteSpam, recipe.trees(), seed);
+        if (recipe.foreign().isEmpty()) {
+            return Model.trees(features, NewsData.LABELS, Link.SOFTMAX, siteTrees, knowledge);
         }
-        Foreign how = settings.foreign().get();
-        Optional<Subject> what = settings.subject();
+        Foreign how = recipe.foreign().get();
+        Optional<Subject> what = recipe.subject();
         double bar = -how.factor() * how.offset();
         double[] base = what.map(of -> new double[] {0, bar, -of.factor() * of.offset()})
                 .orElse(new double[] {0, bar});
-        Trees.Builder all = Trees.builder(settings.columns(), base)
+        Trees.Builder all = Trees.builder(recipe.columns(), base)
                 .all(0, siteTrees)
                 .all(1, TreeFitter.fit(foreignProse, how.trees(), seed).times(how.factor()));
         what.ifPresent(
                 of -> all.all(2, TreeFitter.fit(subjects, of.trees(), seed).times(of.factor())));
-        return Model.trees(recipe, NewsData.LABELS, Link.EITHER, all.build(), knowledge)
+        return Model.trees(features, NewsData.LABELS, Link.EITHER, all.build(), knowledge)
                 .with(new RunSmoothing(1, how.factor() * how.step()));
     }
 
@@ -156,20 +155,14 @@ public final class NewsTrainer {
     }
 
     /** Returns the weight of a spliced row for the boilerplate trees, which do not learn unrelated text. */
-    static float weight(String kind, NewsSettings settings) {
+    static float weight(String kind, NewsSettings recipe, Settings settings) {
         return switch (kind) {
             case SyntheticArticles.BLURB -> 0;
-            case SyntheticArticles.TITLE -> 1; // few real articles begin with theirs, and it must not go
-            case SyntheticArticles.REPEAT -> settings.repeatWeight();
-            case SyntheticArticles.TEASER -> settings.teaserWeight();
-            default -> settings.spliceWeight();
+            case SyntheticArticles.TITLE -> settings.floatNumber("first-stage.boilerplate.title-weight");
+            case SyntheticArticles.REPEAT -> recipe.repeatWeight();
+            case SyntheticArticles.TEASER -> recipe.teaserWeight();
+            default -> recipe.spliceWeight();
         };
-    }
-
-    private static List<Example> ofFold(int fold, List<Example> rows) {
-        return rows.stream()
-                .filter(row -> TextScoreTraining.fold(row.site()) == fold)
-                .toList();
     }
 
     /** The rows of the first spliced articles. */
@@ -180,13 +173,14 @@ public final class NewsTrainer {
     }
 
     /** Returns the rows of a limited number of spliced articles. */
-    static List<Example> synthetic(NewsData data, int most, long seed) {
+    static List<Example> synthetic(NewsData data, int most, Settings settings) {
         if (most == 0) {
             return List.of();
         }
-        SplicingPool pool = SplicingPool.of(data);
-        return SyntheticArticles.make(
-                pool, Math.min(most, SPLICES_OF_A_HOST * pool.hosts().size()), seed);
+        SplicingPool pool = SplicingPool.of(data, settings);
+        long limit = (long) settings.integer("first-stage.splices.per-host-articles")
+                * pool.hosts().size();
+        return SyntheticArticles.make(pool, (int) Math.min(most, limit), settings, settings.seed());
     }
 
     /** Returns two rows for each article with a known topic: the whole text and its beginning. */

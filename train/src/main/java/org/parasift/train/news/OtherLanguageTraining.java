@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +18,7 @@ import org.parasift.classify.MarkupRows;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.fit.TreeSpec;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.BlockTraining;
 import org.parasift.train.markup.LabelledPage;
 
@@ -33,23 +32,10 @@ public final class OtherLanguageTraining {
     public static final String SCRAPED = "scraped";
 
     private static final String ENGLISH = "en";
-    private static final TreeSpec FIRST = new TreeSpec(50, 5, 0.2, 0.8, 0.35, 3, 10);
-    private static final TreeSpec SECOND = new TreeSpec(200, 5, 0.1, 0.8, 0.25, 10, 30);
 
-    /** The log-odds added to every score, so that doubtful lines are kept. */
-    private static final double CAUTION = -0.8;
-
-    /** The weight of a text in another language, relative to an English one. */
-    private static final double FOREIGN_WEIGHT = 2.5;
-
-    private static final int SYNTHETIC = 900;
-
-    /** Labelled English articles that were selected for their difficulty are sampled at this interval. */
-    private static final int CHOSEN_STEP = 6;
-
-    private static final int MARGIN = 10;
     private static final Pattern WORD = Pattern.compile("\\b(?!https?\\b)[A-Za-z]+");
 
+    private final Settings settings;
     private final List<Text> texts;
     private final BlockTraining<Text> training;
     private final SplittableRandom random;
@@ -77,45 +63,76 @@ public final class OtherLanguageTraining {
 
     /** Reads the texts in other languages from a data folder, and extracts their features and those of {@code english}. */
     public OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, long seed) throws IOException {
-        texts = read(folder, labels);
-        training = new BlockTraining<>(FIRST, SECOND, seed);
-        random = new SplittableRandom(seed);
+        this(folder, labels, english, Settings.defaults().with("seed", seed));
+    }
+
+    OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, Settings settings) throws IOException {
+        this.settings = settings;
+        texts = read(folder, labels, settings);
+        training = new BlockTraining<>(settings, "other-languages");
+        random = new SplittableRandom(settings.seed());
+        addOtherLanguages();
+        addEnglishArticles(english);
+        addEnglishPages(english);
+        addSyntheticArticles(english);
+    }
+
+    private void addOtherLanguages() {
+        double weight = settings.number("other-languages.text-weight");
         for (Text text : texts) {
-            add(text, FOREIGN_WEIGHT);
+            add(text, weight);
             if (text.isPage) {
-                add(text.around(1 + random.nextInt(2 * MARGIN)), FOREIGN_WEIGHT);
-                add(text.around(0), FOREIGN_WEIGHT / 2);
+                add(text.around(1 + randomMargin()), weight);
+                add(text.around(0), settings.number("other-languages.story-only-weight"));
             }
         }
+    }
+
+    private void addEnglishArticles(NewsData english) {
+        int interval = settings.integer("other-languages.english.selected-interval");
+        double weight = settings.number("other-languages.english.article-weight");
         int number = 0;
         for (List<Example> rows : articles(english.labelled())) {
-            if (!english.isChosen(rows.get(0)) || number++ % CHOSEN_STEP == 0) {
-                addEnglish(new Text(ENGLISH, false, rows), 1);
+            if (!english.isChosen(rows.get(0)) || number++ % interval == 0) {
+                addEnglish(new Text(ENGLISH, false, rows), weight);
             }
         }
+    }
+
+    private void addEnglishPages(NewsData english) {
+        double weight = settings.number("other-languages.english.page-weight");
         for (List<Example> rows : articles(english.pages())) {
             Text page = new Text(ENGLISH, true, rows);
             if (!WrittenTexts.isWritten(rows.get(0)) && random.nextBoolean()) {
-                addEnglish(random.nextInt(3) == 0 ? page.around(random.nextInt(2 * MARGIN)) : page, 0.7);
+                addEnglish(random.nextInt(3) == 0 ? page.around(randomMargin()) : page, weight);
             }
         }
-        articles(SyntheticDamage.stories(english, SYNTHETIC, seed))
-                .forEach(rows -> addEnglish(new Text(ENGLISH, false, rows), 0.5));
     }
 
-    private static List<Text> read(Path folder, LabelFiles labels) throws IOException {
+    private void addSyntheticArticles(NewsData english) {
+        int count = settings.integer("other-languages.english.synthetic-count");
+        int briefInterval = settings.integer("other-languages.english.brief-interval");
+        double weight = settings.number("other-languages.english.synthetic-weight");
+        for (List<Example> rows : articles(SyntheticDamage.stories(english, count, briefInterval, settings.seed()))) {
+            addEnglish(new Text(ENGLISH, false, rows), weight);
+        }
+    }
+
+    private int randomMargin() {
+        return random.nextInt(settings.integer("other-languages.surrounding-lines"));
+    }
+
+    private static List<Text> read(Path folder, LabelFiles labels, Settings settings) throws IOException {
         RecentArticles recent = RecentArticles.read(folder, labels);
         Set<String> testSites = recent.testSites();
         List<Text> texts = new ArrayList<>();
         articles(recent.otherLanguages()).forEach(rows -> texts.add(new Text(SCRAPED, false, rows)));
         for (String name : NewsDataReader.WEB_PAGES) {
-            Path file = folder.resolve(name);
-            for (JsonNode page :
-                    Files.exists(file) ? LabelledPage.readLines(file, List.of(), json -> json) : List.<JsonNode>of()) {
+            for (JsonNode page : LabelledPage.readLines(folder.resolve(name), List.of(), json -> json)) {
                 String language = page.path("language").asText();
                 String site = NewsData.domain(page.path("site").asText());
                 if (!language.equals(ENGLISH) && !testSites.contains(site)) {
-                    for (List<Example> rows : articles(WebPages.rows(page, site))) {
+                    for (List<Example> rows : articles(WebPages.rows(page, site, settings))) {
                         texts.add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
                     }
                 }
@@ -135,7 +152,8 @@ public final class OtherLanguageTraining {
 
     /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
-        return training.fit(text -> text.language.equals(ENGLISH) || languages.test(text.language), Map.of(), CAUTION);
+        double offset = settings.number("other-languages.offset");
+        return training.fit(text -> text.language.equals(ENGLISH) || languages.test(text.language), Map.of(), offset);
     }
 
     private void addEnglish(Text text, double weight) {
@@ -161,12 +179,13 @@ public final class OtherLanguageTraining {
     /** Adds a text, and for some a copy in a narrow column, whose lines cannot be joined in every script. */
     private void add(Text text, double weight) {
         addAsItIs(text, weight);
-        if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(6) == 0) {
+        int interval = settings.integer("other-languages.wrapped-interval");
+        if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(interval) == 0) {
             Pattern line = Pattern.compile("(?s).{1," + (30 + random.nextInt(50)) + "}(?: |$)|.{1,40}");
             List<SyntheticParagraph> lines = text.rows.stream()
                     .flatMap(row -> wrapped(SyntheticParagraph.of(row), line))
                     .toList();
-            addAsItIs(text.with(lines), weight / 4);
+            addAsItIs(text.with(lines), weight * settings.number("other-languages.wrapped-scale"));
         }
     }
 
@@ -185,12 +204,15 @@ public final class OtherLanguageTraining {
         int[] rowOf = MarkupRows.rowsOfLines(article);
         boolean[] story = new boolean[rows.size()];
         double[] weights = new double[rows.size()];
-        double scale = weight * Math.min(1, Math.sqrt(60.0 / rows.size()));
+        double fullWeightLines = settings.integer("other-languages.full-weight-lines");
+        double scale = weight * Math.min(1, Math.sqrt(fullWeightLines / rows.size()));
+        double base = settings.number("other-languages.line.base-weight");
+        int max = settings.integer("other-languages.line.max-characters");
         for (Example line : text.rows) {
             int row = rowOf[line.paragraph()];
             if (line.counts()) {
                 story[row] |= !NewsData.isSpam(line);
-                weights[row] = (story[row] ? weight : scale) * (0.4 + Math.min(300, rows.length(row)) / 300);
+                weights[row] = (story[row] ? weight : scale) * (base + Math.min(max, rows.length(row)) / max);
             }
         }
         training.add(text, text.rows.get(0).site(), rows, story, weights);

@@ -3,23 +3,23 @@ package org.parasift.train.news;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Computes the positive pointwise mutual information of words and their neighbours in prose (Church and Hanks 1990), with the
  * neighbours' frequencies smoothed by an exponent (Levy, Goldberg and Dagan 2015).
  */
 final class PmiMatrix {
-    /** The maximum distance between neighbours in a paragraph, ignoring uncounted words. */
-    private static final int WINDOW = 15;
-
-    private static final double SMOOTHING = 0.75;
-
     /** Larger corpora are sampled by article, to save memory. */
     static final int MAX_WORDS = 1 << 24;
 
     /** Marks a paragraph boundary. */
     private static final int GAP = -1;
 
+    /** The maximum distance between neighbours in a paragraph, ignoring uncounted words. */
+    private final int window;
+
+    private final double smoothing;
     private final int[] text;
     /** The positions of each word in the text. */
     private final int[][] positions;
@@ -28,7 +28,9 @@ final class PmiMatrix {
     private final int[] near;
     private int size;
 
-    private PmiMatrix(List<int[][]> articles, int words) {
+    private PmiMatrix(List<int[][]> articles, int words, Settings settings) {
+        window = settings.integer("word-vectors.window-size");
+        smoothing = settings.number("word-vectors.smoothing-exponent");
         long length = articles.stream()
                 .flatMap(Arrays::stream)
                 .mapToLong(paragraph -> paragraph.length)
@@ -53,8 +55,8 @@ final class PmiMatrix {
     }
 
     /** Computes a matrix of {@code words} rows and columns from the zero-based word indexes of each article's paragraphs. */
-    static SparseMatrix of(List<int[][]> articles, int words) {
-        return new PmiMatrix(articles, words).matrix(words);
+    static SparseMatrix of(List<int[][]> articles, int words, Settings settings) {
+        return new PmiMatrix(articles, words, settings).matrix(words);
     }
 
     private SparseMatrix matrix(int words) {
@@ -68,7 +70,7 @@ final class PmiMatrix {
             for (int i = 0; i < size; i++) {
                 all[word] += times[near[i]];
             }
-            chance[word] = StrictMath.pow(all[word], SMOOTHING);
+            chance[word] = StrictMath.pow(all[word], smoothing);
             sum += chance[word];
         }
         SparseMatrix matrix = new SparseMatrix(words, pairs);
@@ -98,7 +100,7 @@ final class PmiMatrix {
     }
 
     private void count(int word, int position, int step) {
-        int end = position + (WINDOW + 1) * step;
+        int end = position + (window + 1) * step;
         for (int at = position + step; at != end && at < text.length && text[at] != GAP; at += step) {
             int other = text[at];
             if (other != word && times[other]++ == 0) {

@@ -2,7 +2,6 @@ package org.parasift.train.news;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,16 +38,16 @@ public record RecentArticles(
     private static final String FOLDER = "recent";
 
     /**
-     * Joins the labels with their texts, or returns no rows if either is missing. Throws {@link InputException} if a
-     * label does not match a paragraph.
+     * Joins the labels with their texts, or returns no rows if {@code labels} has no {@linkplain LabelFiles#topicFolder
+     * folder}. Throws {@link InputException} if a label does not match a paragraph.
      */
     public static RecentArticles read(Path folder, LabelFiles labels) throws IOException {
-        Path texts = folder.resolve(FILE);
-        Path in = labels.topicFolder().map(root -> root.resolve(FOLDER)).orElse(null);
         SortedMap<String, String> hashes = new TreeMap<>();
-        if (in == null || !Files.isDirectory(in) || !Files.exists(texts)) {
+        if (labels.topicFolder().isEmpty()) {
             return new RecentArticles(List.of(), List.of(), List.of(), hashes);
         }
+        Path texts = folder.resolve(FILE);
+        Path in = labels.topicFolder().get().resolve(FOLDER);
         Map<String, JsonNode> sources = new HashMap<>();
         JsonLines.read(
                 texts,

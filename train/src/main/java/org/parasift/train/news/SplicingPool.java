@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * The source texts of {@link SyntheticArticles}: hosts, headlines, and donors on the same topic ({@code alike}, the
@@ -18,9 +19,6 @@ import org.parasift.train.corpus.Sure;
  */
 public record SplicingPool(
         List<SplicingArticle> hosts, List<SplicingArticle> alike, List<SplicingArticle> others, List<String> titles) {
-    /** This many of ten unlabelled clusters train {@link UnsupervisedKnowledge}; the rest are spliced. */
-    private static final int TEACHING = 7;
-
     /** A host's prose is on-topic from this many words. */
     static final int PROSE_WORDS = 12;
 
@@ -36,8 +34,8 @@ public record SplicingPool(
     }
 
     /** Creates the training pool: the {@link #spliced} articles, with labelled ones as further hosts. */
-    static SplicingPool of(NewsData data) {
-        List<RawArticle> pool = spliced(data);
+    static SplicingPool of(NewsData data, Settings settings) {
+        List<RawArticle> pool = spliced(data, settings);
         // If no subject is known, any article may be put into any other.
         boolean filed = pool.stream().anyMatch(article -> article.subject() != ArticleSubject.UNCLEAR);
         Predicate<RawArticle> isHost = article -> (!filed || article.subject() != ArticleSubject.OTHER)
@@ -60,22 +58,23 @@ public record SplicingPool(
     }
 
     /** Returns the unlabelled articles that train the lexicon. None is a near-duplicate of a labelled one. */
-    static List<RawArticle> teaching(NewsData data) {
-        return unlabelled(data, true);
+    static List<RawArticle> teaching(NewsData data, Settings settings) {
+        return unlabelled(data, true, settings);
     }
 
     /** Returns the other unlabelled articles without a labelled near-duplicate. */
-    static List<RawArticle> spliced(NewsData data) {
-        return unlabelled(data, false);
+    static List<RawArticle> spliced(NewsData data, Settings settings) {
+        return unlabelled(data, false, settings);
     }
 
-    private static List<RawArticle> unlabelled(NewsData data, boolean teaching) {
+    private static List<RawArticle> unlabelled(NewsData data, boolean teaching, Settings settings) {
+        double fraction = settings.number("word-vectors.training-fraction");
         Set<Integer> labelled = data.labelledClusters();
         return data.raw().stream()
                 .filter(article -> {
                     int cluster = data.clusterOf(article.article());
                     long place = Tokenizer.hash("pool" + cluster);
-                    return !labelled.contains(cluster) && (Math.floorMod(place, 10) < TEACHING) == teaching;
+                    return !labelled.contains(cluster) && (Math.floorMod(place, 10) / 10.0 < fraction) == teaching;
                 })
                 .toList();
     }

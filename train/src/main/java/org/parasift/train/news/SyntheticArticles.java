@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Generates articles with kinds of spam that are rare in labelled data: text from unrelated articles, teasers, and
@@ -43,10 +44,12 @@ final class SyntheticArticles {
     };
 
     private final SplicingPool pool;
+    private final Settings settings;
     private final SplittableRandom random;
     private List<SyntheticParagraph> parts = List.of();
 
-    private SyntheticArticles(SplicingPool pool, long seed) {
+    private SyntheticArticles(SplicingPool pool, Settings settings, long seed) {
+        this.settings = settings;
         this.pool = pool;
         this.random = new SplittableRandom(seed);
     }
@@ -56,13 +59,18 @@ final class SyntheticArticles {
      * prose or headline.
      */
     static List<Example> make(SplicingPool pool, int articles, long seed) {
+        return make(pool, articles, Settings.defaults(), seed);
+    }
+
+    /** Makes the articles with other probabilities of insertion. */
+    static List<Example> make(SplicingPool pool, int articles, Settings settings, long seed) {
         if (pool.hosts().isEmpty() || pool.alike().isEmpty() || pool.titles().isEmpty()) {
             throw new TooFewRowsException(pool.hosts().size() + " articles to splice into, "
                     + pool.alike().size() + " to take prose from, "
                     + pool.titles().size()
                     + " headlines (expected some of each)");
         }
-        SyntheticArticles maker = new SyntheticArticles(pool, seed);
+        SyntheticArticles maker = new SyntheticArticles(pool, settings, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < articles; i++) {
             rows.addAll(maker.article(PREFIX + i));
@@ -77,24 +85,24 @@ final class SyntheticArticles {
     private List<Example> article(String id) {
         SplicingArticle host = pick(pool.hosts());
         parts = SyntheticParagraph.beginning(host, Math.min(host.paragraphs().size(), LONGEST_HOST));
-        if (random.nextDouble() < 0.25) {
+        if (happens("first-stage.splices.repeated-sentence-probability")) {
             repeatSentence(host);
         }
-        if (random.nextDouble() < 0.7) {
+        if (happens("first-stage.splices.unrelated-text-probability")) {
             for (int stories = random.nextInt(3) == 0 ? 2 : 1; stories > 0; stories--) {
                 insertProse(host);
             }
         }
-        if (random.nextDouble() < 0.4) {
+        if (happens("first-stage.splices.teaser-probability")) {
             for (int teasers = 1 + random.nextInt(3); teasers > 0; teasers--) {
                 int at = 1 + random.nextInt(parts.size());
                 parts.add(at, spam(PREFIXES[random.nextInt(PREFIXES.length)] + pick(pool.titles()), TEASER));
             }
         }
-        if (random.nextDouble() < 0.4) {
+        if (happens("first-stage.splices.headline-list-probability")) {
             insertHeadlines();
         }
-        if (!host.title().isEmpty() && random.nextDouble() < 0.6) {
+        if (!host.title().isEmpty() && happens("first-stage.splices.title-probability")) {
             repeatTitle(host);
         }
         return SyntheticParagraph.rows(id, parts, host.site());
@@ -135,7 +143,7 @@ final class SyntheticArticles {
 
     /** Inserts one to four paragraphs of another story, sometimes with its headline. */
     private void insertProse(SplicingArticle host) {
-        boolean hard = random.nextDouble() < 0.35;
+        boolean hard = happens("first-stage.splices.similar-topic-probability");
         SplicingArticle donor = pick(hard || pool.others().isEmpty() ? pool.alike() : pool.others());
         if (donor.id().equals(host.id())) {
             return;
@@ -200,6 +208,10 @@ final class SyntheticArticles {
 
     private String siteName(SplicingArticle host) {
         return host.site().isEmpty() || random.nextBoolean() ? NAMES[random.nextInt(NAMES.length)] : host.site();
+    }
+
+    private boolean happens(String probabilityKey) {
+        return random.nextDouble() < settings.number(probabilityKey);
     }
 
     private <T> T pick(List<T> from) {

@@ -13,18 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Generates training articles by applying one of {@link StoryDefects} or {@link AddedBoilerplate} to a labelled article. It also
  * generates news briefs. The same data and seed give the same rows.
  */
 final class SyntheticDamage extends DraftEditor {
-    private static final int BRIEF_EVERY = 3;
-
-    private static final int PASSAGE_EVERY = 2;
-
-    private static final int LINE_EVERY = 3;
-
     /** The articles' own headlines, by ID. */
     private final Map<String, String> headlines = new HashMap<>();
 
@@ -39,19 +34,22 @@ final class SyntheticDamage extends DraftEditor {
     }
 
     /** Generates at least {@code count} articles, or none if the data has no usable article, headline or boilerplate. */
-    static List<Example> make(NewsData data, int count, long seed) {
+    static List<Example> make(NewsData data, int count, Settings settings, long seed) {
+        int briefInterval = settings.integer("second-stage.damage.brief-interval");
+        int passageInterval = settings.integer("second-stage.damage.passage-interval");
+        int lineInterval = settings.integer("second-stage.damage.single-line-interval");
         List<String> foreignTitles = WrittenTexts.in(data, WrittenTexts.HEADLINES);
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < count && maker.canGenerate(); i++) {
             rows.addAll(maker.article("damaged-" + i));
-            if (i % BRIEF_EVERY == 0) {
+            if (i % briefInterval == 0) {
                 rows.addAll(maker.brief("brief-" + i));
             }
-            if (i % PASSAGE_EVERY == 0) {
+            if (i % passageInterval == 0) {
                 rows.addAll(maker.withPassage("passage-" + i));
             }
-            if (i % LINE_EVERY == 0) {
+            if (i % lineInterval == 0) {
                 rows.addAll(maker.singleLine("line-" + i, foreignTitles));
             }
         }
@@ -59,11 +57,11 @@ final class SyntheticDamage extends DraftEditor {
     }
 
     /** Generates only the articles that show unusual story text, for a model that does not read words. */
-    static List<Example> stories(NewsData data, int count, long seed) {
+    static List<Example> stories(NewsData data, int count, int briefInterval, long seed) {
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < count && maker.canGenerate(); i++) {
-            rows.addAll(i % BRIEF_EVERY == 0 ? maker.brief("brief-" + i) : maker.withPassage("passage-" + i));
+            rows.addAll(i % briefInterval == 0 ? maker.brief("brief-" + i) : maker.withPassage("passage-" + i));
         }
         return rows;
     }
@@ -73,12 +71,12 @@ final class SyntheticDamage extends DraftEditor {
     }
 
     /** Returns a row's training weight. Added blocks count less, because some of their lines are ambiguous. */
-    static double weight(Example row) {
+    static double weight(Example row, Settings settings) {
         return switch (row.kind()) {
-            case FOCUS -> 1;
-            case NOTICE -> 0.9;
-            case ADDED -> 0.5;
-            default -> 0.15;
+            case FOCUS -> settings.number("second-stage.damage.defect-weight");
+            case NOTICE -> settings.number("second-stage.damage.notice-weight");
+            case ADDED -> settings.number("second-stage.damage.added-weight");
+            default -> settings.number("second-stage.damage.copied-weight");
         };
     }
 

@@ -16,6 +16,7 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Trains the linear word scores that the trees use as columns: for boilerplate, for headlines, and optionally for the
@@ -23,12 +24,7 @@ import org.parasift.train.fit.TextScoreFitter;
  * the model. A spliced article belongs to its host's fold.
  */
 final class TextScoreTraining {
-    static final int FOLDS = 5;
-
-    private static final float SPAM_WEIGHT = 2;
-
     private static final String SENTENCE = "a-sentence";
-    private static final int SENTENCES_AN_ARTICLE = 2;
 
     /** A row for each page that is not about geopolitics. */
     final List<Example> otherPages = new ArrayList<>();
@@ -36,18 +32,11 @@ final class TextScoreTraining {
     private final List<Folded> fitters = new ArrayList<>();
     private final List<TextScoreFitter.Score> auxiliary;
     private final int features;
+    private final int folds;
     private final long seed;
 
     /** A score's fitter with its rows. A row without a site is never held out. */
-    private record Folded(TextScoreFitter fitter, List<Example> rows) {
-        TextScoreFitter.Score without(int fold, long seed) {
-            int[] others = IntStream.range(0, rows.size())
-                    .filter(r ->
-                            rows.get(r).site().isEmpty() || fold(rows.get(r).site()) != fold)
-                    .toArray();
-            return fitter.fit(others, seed);
-        }
-    }
+    private record Folded(TextScoreFitter fitter, List<Example> rows) {}
 
     /**
      * Extracts the training rows.
@@ -61,32 +50,34 @@ final class TextScoreTraining {
             List<RawArticle> raw,
             List<Example> sure,
             List<TextScoreFitter.Score> auxiliary,
-            NewsSettings settings,
-            long seed) {
+            NewsSettings recipe,
+            Settings settings) {
         this.auxiliary = auxiliary;
-        FeatureExtractor words = settings.textRecipe().compile();
-        this.features = settings.textFeatures();
-        this.seed = seed;
+        FeatureExtractor words = recipe.textRecipe().compile();
+        this.features = recipe.textFeatures();
+        this.folds = settings.integer("text-scores.folds");
+        this.seed = settings.seed();
         // The words of a paragraph that mixes story and spam are those of both.
         List<Example> rows = new ArrayList<>(data.rows());
         rows.removeIf(row -> row.sure() != Sure.YES);
         int labelled = rows.size();
-        SiteWeights sites = new SiteWeights(rows);
+        SiteWeights sites = new SiteWeights(rows, settings);
+        float spamWeight = settings.floatNumber("text-scores.spam-weight");
         rows.addAll(sure);
         float[] weight = new float[rows.size()];
         for (int r = 0; r < weight.length; r++) {
-            float whose = r < labelled ? sites.of(rows.get(r)) : settings.selfWeight();
-            weight[r] = whose * (NewsData.isSpam(rows.get(r)) ? SPAM_WEIGHT : 1);
+            float whose = r < labelled ? sites.of(rows.get(r)) : recipe.selfWeight();
+            weight[r] = whose * (NewsData.isSpam(rows.get(r)) ? spamWeight : 1);
         }
         fitters.add(
                 new Folded(new TextScoreFitter(NewsSettings.SPAM_SCORE, NewsData.LABELS, rows, weight, words), rows));
-        List<Example> lines = lines(raw, data.headlines());
+        List<Example> lines = lines(raw, data.headlines(), settings.integer("text-scores.headline.sentences"));
         float[] even = new float[lines.size()];
         Arrays.fill(even, 1);
         List<String> labels = List.of(SENTENCE, NewsSettings.HEADLINE_SCORE);
         fitters.add(new Folded(new TextScoreFitter(NewsSettings.HEADLINE_SCORE, labels, lines, even, words), lines));
-        if (settings.subject().isPresent()) {
-            SubjectScoreTraining subjects = new SubjectScoreTraining(data, raw, settings.textRecipe(), seed);
+        if (recipe.subject().isPresent()) {
+            SubjectScoreTraining subjects = new SubjectScoreTraining(data, raw, recipe.textRecipe(), seed);
             fitters.add(new Folded(subjects.fitter(), subjects.rows()));
             otherPages.addAll(subjects.otherPages());
         }
@@ -95,12 +86,20 @@ final class TextScoreTraining {
     /** Trains the scores without a fold, or on all data if it is -1. */
     TextScorer without(int fold) {
         List<TextScoreFitter.Score> scores = new ArrayList<>();
-        fitters.forEach(fitter -> scores.add(fitter.without(fold, seed)));
+        fitters.forEach(fitter -> scores.add(without(fold, fitter)));
         if (fold >= 0 && !auxiliary.isEmpty()) {
             return new WithoutAuxiliary(TextScoreFitter.together(scores).compact(features));
         }
         scores.addAll(auxiliary);
         return TextScoreFitter.together(scores).compact(auxiliary.isEmpty() ? features : 2 * features);
+    }
+
+    private TextScoreFitter.Score without(int fold, Folded score) {
+        List<Example> rows = score.rows();
+        int[] others = IntStream.range(0, rows.size())
+                .filter(r -> rows.get(r).site().isEmpty() || fold(rows.get(r)) != fold)
+                .toArray();
+        return score.fitter().fit(others, seed);
     }
 
     /** Leaves the auxiliary scores at 0 for the first-stage training rows, which do not use them. */
@@ -122,12 +121,21 @@ final class TextScoreTraining {
         }
     }
 
-    static int fold(String site) {
-        return Math.floorMod(Long.hashCode(Tokenizer.hash(site)), FOLDS);
+    int folds() {
+        return folds;
+    }
+
+    /** Returns the rows whose sites a fold holds out. */
+    List<Example> inFold(int fold, List<Example> rows) {
+        return rows.stream().filter(row -> fold(row) == fold).toList();
+    }
+
+    private int fold(Example row) {
+        return Math.floorMod(Long.hashCode(Tokenizer.hash(row.site())), folds);
     }
 
     /** Returns headlines and an equal number of sentences of similar length, each as a separate text. */
-    private static List<Example> lines(List<RawArticle> raw, List<String> headlines) {
+    private static List<Example> lines(List<RawArticle> raw, List<String> headlines, int sentencesPerArticle) {
         List<Example> lines = new ArrayList<>();
         SplittableRandom random = new SplittableRandom(17);
         for (RawArticle article : raw) {
@@ -141,7 +149,7 @@ final class TextScoreTraining {
                     .flatMap(text -> Sentences.of(text).stream())
                     .filter(text -> Sentences.words(text) >= 4 && Sentences.words(text) <= 20)
                     .toList();
-            for (int i = 0; i < SENTENCES_AN_ARTICLE && !sentences.isEmpty(); i++) {
+            for (int i = 0; i < sentencesPerArticle && !sentences.isEmpty(); i++) {
                 String sentence = sentences.get(random.nextInt(sentences.size()));
                 lines.add(Example.ofText(sentence, sentence, SENTENCE, article.site()));
             }

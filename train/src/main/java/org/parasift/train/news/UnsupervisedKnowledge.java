@@ -7,6 +7,7 @@ import org.parasift.features.Lexicon;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Word vectors and optionally recurring lines, learned from unlabelled articles. They fit those articles better than
@@ -19,14 +20,24 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
 
     /** Learns both versions; throws {@link TooFewRowsException} if there are too few unlabelled articles. */
     public static UnsupervisedKnowledge learn(NewsData data, NewsSettings settings, long seed) {
+        return learn(data, settings, Settings.defaults().with("seed", seed));
+    }
+
+    static UnsupervisedKnowledge learn(NewsData data, NewsSettings recipe, Settings settings) {
         // Articles that the model will classify may be among all of them, and must not count for themselves.
         List<Knowledge> both = Stream.of(true, false)
                 .parallel()
                 .map(growing -> growing
-                        ? of(data, SplicingPool.teaching(data), MIN_STORIES, settings, seed)
-                        : of(data, data.raw(), MIN_STORIES + 1, settings, seed))
+                        ? of(data, SplicingPool.teaching(data, settings), MIN_STORIES, recipe, settings)
+                        : of(data, data.raw(), MIN_STORIES + 1, recipe, settings))
                 .toList();
         return new UnsupervisedKnowledge(both.get(0), both.get(1));
+    }
+
+    /** Describes the values that {@link #learn} takes from a recipe, for a cache key. */
+    static String inputs(NewsSettings recipe) {
+        return recipe.words() + " words, " + recipe.dimensions() + " dimensions, " + recipe.epochs()
+                + " epochs, memory " + recipe.memory();
     }
 
     /** Returns the knowledge for cross-validation: it has seen no labelled article, so all folds can share it. */
@@ -35,17 +46,17 @@ public record UnsupervisedKnowledge(Knowledge growing, Knowledge serving) {
     }
 
     private static Knowledge of(
-            NewsData data, List<RawArticle> raw, int leastStories, NewsSettings settings, long seed) {
-        Tokenizer tokenizer = settings.textRecipe().compile().tokenizer();
+            NewsData data, List<RawArticle> raw, int leastStories, NewsSettings recipe, Settings settings) {
+        Tokenizer tokenizer = recipe.textRecipe().compile().tokenizer();
         List<Article> articles = raw.stream().map(RawArticle::article).toList();
         Lexicon lexicon = LexiconLearner.learn(
-                articles, tokenizer, settings.words(), settings.dimensions(), settings.epochs(), seed);
+                articles, tokenizer, recipe.words(), recipe.dimensions(), recipe.epochs(), settings, settings.seed());
         if (lexicon.dimensions() == 0) {
             throw new TooFewRowsException(
                     "too few unlabelled articles with shared vocabulary (only sentences of 8 or more words count)");
         }
         Knowledge words = Knowledge.NONE.with(lexicon);
-        return settings.memory()
+        return recipe.memory()
                 ? words.with(LineMemoryLearner.learn(
                         raw, article -> data.clusterOf(article.article()), leastStories, tokenizer))
                 : words;

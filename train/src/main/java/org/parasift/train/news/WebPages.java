@@ -13,6 +13,7 @@ import org.parasift.io.internal.markup.PageBlocks.Block;
 import org.parasift.io.internal.markup.PageBlocks.Style;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Labels the lines of a web page from the ground truth of a content extraction benchmark.
@@ -37,15 +38,7 @@ final class WebPages {
     private static final Pattern PARAGRAPH_TAGS = Pattern.compile("p|h[1-3]");
     private static final int GRAM = 4;
 
-    /** A block is story text if this fraction of its word 4-grams is in the ground truth. */
-    private static final double MATCH = 0.6;
-
-    /** A page is skipped if the matched blocks have a smaller fraction of the ground truth's words. */
-    private static final double COVERAGE = 0.7;
-
     private static final int LONG_PROSE = 20;
-    private static final int MAX_OMITTED = 12;
-    private static final int MAX_BLOCKS = 500;
 
     /** The headline is at most this many blocks above the first paragraph. */
     private static final int HEADER = 25;
@@ -66,7 +59,8 @@ final class WebPages {
      * The record has {@code id}, {@code html} and {@code body}, and optionally {@code title}, {@code extras} and {@code
      * optional}.
      */
-    static List<Example> rows(JsonNode page, String site) {
+    static List<Example> rows(JsonNode page, String site, Settings settings) {
+        double minMatch = settings.number("data.web-pages.match-fraction");
         String id = page.path("id").asText();
         Style style = STYLES.get(Math.floorMod(Tokenizer.hash(id), STYLES.size()));
         List<Block> blocks = PageBlocks.of(page.path("html").asText(), style);
@@ -75,9 +69,9 @@ final class WebPages {
                 blocks.stream().map(block -> words(block.text())).toList();
         int[] story = IntStream.range(0, blocks.size())
                 .filter(b -> words.get(b).size() >= 2 * GRAM && !blocks.get(b).isLink())
-                .filter(b -> body.match(words.get(b)) >= MATCH)
+                .filter(b -> body.match(words.get(b)) >= minMatch)
                 .toArray();
-        if (story.length == 0 || blocks.size() > MAX_BLOCKS) {
+        if (story.length == 0 || blocks.size() > settings.integer("data.web-pages.max-block-count")) {
             return List.of();
         }
         int first = story[0];
@@ -93,9 +87,9 @@ final class WebPages {
 
         // Ground truth that omits much prose, as for a live blog, does not show that the prose is boilerplate.
         boolean isLive = words.stream()
-                        .filter(own -> own.size() >= LONG_PROSE && body.match(own) < MATCH)
+                        .filter(own -> own.size() >= LONG_PROSE && body.match(own) < minMatch)
                         .count()
-                > MAX_OMITTED;
+                > settings.integer("data.web-pages.max-omitted-count");
         List<SyntheticParagraph> whole = new ArrayList<>();
         List<SyntheticParagraph> extract = new ArrayList<>();
         Set<List<String>> seen = new HashSet<>();
@@ -105,14 +99,14 @@ final class WebPages {
             List<String> own = words.get(b);
             boolean inside = b >= (headline < 0 ? first - 3 : headline) && b <= last + 1;
             double match = body.match(own);
-            boolean isStory = b == headline || (inside && match >= MATCH);
+            boolean isStory = b == headline || (inside && match >= minMatch);
             boolean isLong = own.size() >= GRAM;
             String kind = isStory ? "body" : block.isComment() ? COMMENT : block.isNotice() ? NOTICE : "page";
             boolean sure = isStory
                     ? (seen.add(own) || !isLong) && (b == headline || !block.isLink())
                     : (!inside || (block.isLink() && !own.isEmpty()))
                             && !(isLive && own.size() >= LONG_PROSE && kind.equals("page"))
-                            && (!isLong || (match < MATCH / 2 && optional.match(own) < MATCH));
+                            && (!isLong || (match < minMatch / 2 && optional.match(own) < minMatch));
             matched += isStory ? own.size() : 0;
             boolean isExtracted = isStory
                     || (b > headline && kind.equals(COMMENT))
@@ -125,7 +119,7 @@ final class WebPages {
                 }
             }
         }
-        if (matched < COVERAGE * body.size) {
+        if (matched < settings.number("data.web-pages.coverage-fraction") * body.size) {
             return List.of();
         }
         List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsData.WEB_PAGE + id, whole, site));

@@ -51,20 +51,17 @@ enum WrittenTexts {
         this.spam = spam;
     }
 
-    /** Reads the files that exist in a label folder, and records their hashes. */
+    /** Reads the file of each kind from a label folder, and records their hashes. */
     static List<Example> read(Path labels, Map<String, String> hashes) throws IOException {
         List<Example> rows = new ArrayList<>();
         for (WrittenTexts kind : values()) {
             String name = kind.name().toLowerCase(Locale.ROOT) + ".txt";
-            Path file = labels.resolve(FOLDER).resolve(name);
-            if (Files.exists(file)) {
-                byte[] bytes = Files.readAllBytes(file);
-                hashes.put(name, Hashes.sha256(bytes));
-                new String(bytes, StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> !line.isBlank())
-                        .forEach(line -> rows.add(kind.row(line, rows.size())));
-            }
+            byte[] bytes = Files.readAllBytes(labels.resolve(FOLDER).resolve(name));
+            hashes.put(name, Hashes.sha256(bytes));
+            new String(bytes, StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.isBlank())
+                    .forEach(line -> rows.add(kind.row(line, rows.size())));
         }
         return rows;
     }

@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import org.parasift.features.VectorTable;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Describes each subword of the built-in table by the English words with the most similar vectors, so that "Krieg" and "战争"
@@ -20,14 +21,8 @@ import org.parasift.features.VectorTable;
 record Concepts(int size, int perRow, char[] concepts, float[] weights) {
     private static final String RESOURCE = "META-INF/parasift/vectors/" + VectorTable.BUILT_IN + "-concepts.bin";
 
-    /** Concepts are weighted by this power of their cosine, which favours the nearest. */
-    private static final int SHARPNESS = 6;
-
-    /** Concepts with less than this fraction of the nearest one's weight are dropped. */
-    private static final double MIN_WEIGHT = 0.15;
-
-    static Concepts of(VectorTable table) {
-        return table.isBuiltIn() ? read() : new Concepts(0, 0, new char[0], new float[0]);
+    static Concepts of(VectorTable table, Settings settings) {
+        return table.isBuiltIn() ? read(settings) : new Concepts(0, 0, new char[0], new float[0]);
     }
 
     int concept(int row, int rank) {
@@ -40,7 +35,9 @@ record Concepts(int size, int perRow, char[] concepts, float[] weights) {
     }
 
     /** Reads the two counts, the concepts of all rows as 16-bit numbers, and their cosines as bytes; nearest first. */
-    private static Concepts read() {
+    private static Concepts read(Settings settings) {
+        double sharpness = settings.number("topic.subwords.concept-exponent");
+        double minWeight = settings.number("topic.subwords.min-concept-fraction");
         ByteBuffer in;
         try (InputStream stream = VectorTable.class.getClassLoader().getResourceAsStream(RESOURCE)) {
             in = ByteBuffer.wrap(Objects.requireNonNull(stream, RESOURCE).readAllBytes());
@@ -53,14 +50,14 @@ record Concepts(int size, int perRow, char[] concepts, float[] weights) {
         in.asCharBuffer().get(concepts);
         int cosines = in.position() + 2 * concepts.length;
         double[] powers = new double[256];
-        Arrays.setAll(powers, level -> StrictMath.pow(level / 255.0, SHARPNESS));
+        Arrays.setAll(powers, level -> StrictMath.pow(level / 255.0, sharpness));
         float[] weights = new float[concepts.length];
         for (int first = 0; first < weights.length; first += perRow) {
             int nearest = in.get(cosines + first) & 0xFF;
             double squares = 0;
             for (int i = first; i < first + perRow; i++) {
                 double power = powers[in.get(cosines + i) & 0xFF];
-                weights[i] = power < MIN_WEIGHT * powers[nearest] ? 0 : (float) power;
+                weights[i] = power < minWeight * powers[nearest] ? 0 : (float) power;
                 squares += (double) weights[i] * weights[i];
             }
             for (int i = first; i < first + perRow && squares > 0; i++) {

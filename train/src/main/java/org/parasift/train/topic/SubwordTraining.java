@@ -9,16 +9,15 @@ import org.parasift.features.FeatureVector;
 import org.parasift.features.Lexicon;
 import org.parasift.features.Page;
 import org.parasift.features.VectorTable;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Fits logistic regression on the pretrained vectors of an article's subwords, and folds it into {@link SubwordWeights}. The
  * columns are the dimensions of the vectors, followed by the {@link Concepts}.
  */
 final class SubwordTraining {
-    /** The concepts of a subword are scaled by this power of its vector's length. */
-    private static final double LENGTH_POWER = 0.75;
-
     private final VectorTable table;
+    private final Settings settings;
     private final Concepts concepts;
     private final float denseScale;
     private final double cost;
@@ -28,18 +27,20 @@ final class SubwordTraining {
 
     private final ArticleSubwords subwords = new ArticleSubwords();
 
-    private SubwordTraining(VectorTable table, float denseScale, double cost) {
+    private SubwordTraining(VectorTable table, float denseScale, double cost, Settings settings) {
         this.table = table;
-        this.concepts = Concepts.of(table);
+        this.settings = settings;
+        this.concepts = Concepts.of(table, settings);
         this.denseScale = denseScale;
         this.cost = cost;
         this.dimensions = table.dimensions();
         this.conceptScales = new float[table.size()];
         this.lengths = new float[table.size()];
+        double lengthPower = settings.number("topic.subwords.length-exponent");
         float[] vector = new float[dimensions];
         for (int row = 0; row < table.size(); row++) {
             double length = Math.sqrt(Lexicon.dot(read(row, vector), vector));
-            conceptScales[row] = (float) StrictMath.pow(length, LENGTH_POWER);
+            conceptScales[row] = (float) StrictMath.pow(length, lengthPower);
             double squares = length * length * denseScale * denseScale;
             for (int rank = 0; rank < concepts.perRow(); rank++) {
                 double value = conceptScales[row] * concepts.weight(row, rank);
@@ -50,18 +51,20 @@ final class SubwordTraining {
     }
 
     /** Relies on the concepts, which are more precise if there are enough articles to learn their weights. */
-    static SubwordTraining forLargeData(VectorTable table) {
-        return new SubwordTraining(table, 0, 3);
+    static SubwordTraining forLargeData(VectorTable table, Settings settings) {
+        float denseScale = settings.floatNumber("topic.subwords.vector-scale");
+        return new SubwordTraining(table, denseScale, settings.number("topic.subwords.cost"), settings);
     }
 
     /** Relies on the vectors, which generalize further from each article. */
-    static SubwordTraining forSmallData(VectorTable table) {
-        return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 10);
+    static SubwordTraining forSmallData(VectorTable table, Settings settings) {
+        return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 10, settings);
     }
 
-    SubwordWeights fit(List<TopicArticle> articles, long seed) {
+    SubwordWeights fit(List<TopicArticle> articles) {
         float[] sums = new float[dimensions + concepts.size()];
-        return fold(TopicRegression.fit(articles, sums.length, (page, title) -> row(page, title, sums), cost, seed));
+        return fold(
+                TopicRegression.fit(articles, sums.length, (page, title) -> row(page, title, sums), cost, settings));
     }
 
     private TopicRegression.Row row(Page page, String title, float[] sums) {

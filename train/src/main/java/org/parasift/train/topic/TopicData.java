@@ -2,7 +2,6 @@ package org.parasift.train.topic;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.SubjectTable;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 
 /** Articles with topic labels, in file order, and the SHA-256 of each file that was read. */
@@ -44,15 +44,7 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
     /** Model-written news briefs from countries and sections that the real articles lack, relative to the label folder. */
     private static final String BRIEFS = "synthetic/briefs.jsonl";
 
-    private static final double BRIEF_WEIGHT = 2;
-
     private static final String SUBJECTS = "subjects.csv";
-
-    /** AllSides articles outnumber the others, and nearly all are US politics. */
-    private static final double ALLSIDES_WEIGHT = 0.4;
-
-    /** A label taken from the site's section is less reliable than one given after reading. */
-    private static final double SECTION_WEIGHT = 0.5;
 
     private static final Map<String, TopicLabel> SPELLINGS = new TreeMap<>(Map.of(
             "geopolitics", TopicLabel.GEOPOLITICS,
@@ -72,6 +64,15 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
      * @throws InputException if a file is malformed, or a label names no trainable article
      */
     public static TopicData training(Path data, Path labels) throws IOException {
+        return training(data, labels, Settings.defaults());
+    }
+
+    /** Reads the training articles with the weights of a settings file. Internal to Parasift. */
+    public static TopicData training(Path data, Path labels, Settings settings) throws IOException {
+        double sectionWeight = settings.number("topic.section-label-weight");
+        double allSidesWeight = settings.number("topic.allsides-weight");
+        double multilingualWeight = settings.number("topic.multilingual-weight");
+        double briefWeight = settings.number("topic.synthetic-brief-weight");
         SortedMap<String, String> hashes = new TreeMap<>();
         Map<String, String> subjects = table(labels.resolve(SUBJECTS), hashes);
         Map<String, String> unused = new LinkedHashMap<>(table(labels.resolve(LABELS), hashes));
@@ -84,27 +85,23 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             if (json.path("may_train").asBoolean()) {
                 String own = unused.remove(json.path("id").asText());
                 boolean read = own != null || json.path("topic_source").asText().equals("model-labelled");
-                add(articles, json, own != null ? own : json.path("topic").asText(""), read ? 1 : SECTION_WEIGHT);
+                add(articles, json, own != null ? own : json.path("topic").asText(""), read ? 1 : sectionWeight);
             }
         });
         read(data.resolve("articles-raw.jsonl.gz"), hashes, json -> {
             String id = json.path("id").asText();
             String own = unused.remove(id);
             if (!heldOut.contains(id)) {
-                add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), ALLSIDES_WEIGHT);
+                add(articles, json, own != null ? own : subjects.getOrDefault(id, ""), allSidesWeight);
             }
         });
-        if (Files.exists(data.resolve(MULTILINGUAL_POOL))) {
-            read(data.resolve(MULTILINGUAL_POOL), hashes, json -> {
-                String own = unused.remove(json.path("id").asText());
-                add(articles, json, own != null ? own : "", 1);
-            });
-        }
-        if (Files.exists(labels.resolve(BRIEFS))) {
-            TopicData briefs = labelled(labels.resolve(BRIEFS));
-            briefs.articles.forEach(brief -> articles.add(brief.scaled(BRIEF_WEIGHT)));
-            hashes.putAll(briefs.hashes);
-        }
+        read(data.resolve(MULTILINGUAL_POOL), hashes, json -> {
+            String own = unused.remove(json.path("id").asText());
+            add(articles, json, own != null ? own : "", multilingualWeight);
+        });
+        TopicData briefs = labelled(labels.resolve(BRIEFS));
+        briefs.articles.forEach(brief -> articles.add(brief.scaled(briefWeight)));
+        hashes.putAll(briefs.hashes);
         if (!unused.isEmpty()) {
             String id = unused.keySet().iterator().next();
             throw new InputException(

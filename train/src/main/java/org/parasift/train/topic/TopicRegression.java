@@ -10,18 +10,10 @@ import org.parasift.text.MarkdownText;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.fit.TwoClassRegression;
+import org.parasift.train.internal.settings.Settings;
 
 /** Turns labelled articles into the rows of a logistic regression, and solves it. */
 final class TopicRegression {
-    /** A borderline article is a row of each class, with these weights. It should be kept, but not confidently. */
-    private static final double BORDERLINE_ON_TOPIC = 0.4;
-
-    private static final double BORDERLINE_OFF_TOPIC = 0.1;
-
-    /** Each article is also a row of its first words without the title, with this weight. */
-    private static final double LEAD_WEIGHT = 0.15;
-
-    private static final int LEAD_WORDS = 50;
     private static final Pattern WORD = Pattern.compile("\\S+");
 
     @SuppressWarnings("ArrayRecordComponent") // Rows are never compared.
@@ -31,14 +23,20 @@ final class TopicRegression {
 
     /** Returns one weight per column, given a function from an open article and its title to its features. */
     static double[] fit(
-            List<TopicArticle> articles, int columns, BiFunction<Page, String, Row> features, double cost, long seed) {
+            List<TopicArticle> articles,
+            int columns,
+            BiFunction<Page, String, Row> features,
+            double cost,
+            Settings settings) {
+        double leadWeight = settings.number("topic.lead.weight");
         TwoClassRegression regression = new TwoClassRegression(columns);
         Page page = new Page();
         for (TopicArticle article : articles) {
-            add(regression, features.apply(open(article.text(), page), article.title()), article);
-            add(regression, features.apply(open(lead(article.text()), page), ""), article.scaled(LEAD_WEIGHT));
+            add(regression, features.apply(open(article.text(), page), article.title()), article, settings);
+            String lead = lead(article.text(), settings);
+            add(regression, features.apply(open(lead, page), ""), article.scaled(leadWeight), settings);
         }
-        return regression.fit(cost, seed);
+        return regression.fit(cost, settings.seed());
     }
 
     static Page open(String text, Page page) {
@@ -47,16 +45,20 @@ final class TopicRegression {
     }
 
     /** Returns the first words of a text. */
-    static String lead(String text) {
-        Optional<MatchResult> last =
-                WORD.matcher(text).results().skip(LEAD_WORDS - 1).findFirst();
+    static String lead(String text, Settings settings) {
+        Optional<MatchResult> last = WORD.matcher(text)
+                .results()
+                .skip(settings.integer("topic.lead.size") - 1L)
+                .findFirst();
         return last.map(word -> text.substring(0, word.end())).orElse(text);
     }
 
-    private static void add(TwoClassRegression regression, Row row, TopicArticle article) {
+    private static void add(TwoClassRegression regression, Row row, TopicArticle article, Settings settings) {
         if (article.label() == TopicLabel.BORDERLINE) {
-            regression.add(row.columns, row.values, true, article.weight() * BORDERLINE_ON_TOPIC);
-            regression.add(row.columns, row.values, false, article.weight() * BORDERLINE_OFF_TOPIC);
+            double onTopic = settings.number("topic.borderline.on-topic-weight");
+            double offTopic = settings.number("topic.borderline.off-topic-weight");
+            regression.add(row.columns, row.values, true, article.weight() * onTopic);
+            regression.add(row.columns, row.values, false, article.weight() * offTopic);
         } else {
             regression.add(row.columns, row.values, article.label() == TopicLabel.GEOPOLITICS, article.weight());
         }

@@ -13,6 +13,7 @@ import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.features.VectorTable;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.io.Resources;
 
 /**
@@ -23,46 +24,34 @@ import org.parasift.train.io.Resources;
  * margins were chosen on the development sets.
  */
 public final class TopicTraining {
-    /** The probability of the topic below which an article is dropped. */
-    private static final double THRESHOLD = 0.25;
-
-    /** The probability of the topic below which an article is marked for review. */
-    private static final double REVIEW = 0.7;
-
-    /** The languages other than English in which the vectors were shown to transfer the topic. */
-    private static final List<String> LANGUAGES =
-            List.of("ar", "de", "es", "fa", "fr", "ja", "pl", "pt", "ru", "tr", "uk", "zh");
-
     /** The word model finds no words in these languages. */
     private static final Set<String> UNSPACED = Set.of("ja", "zh");
 
-    /** Added to the log-odds of geopolitics in other languages, where there is no second model to confirm a drop. */
-    private static final double MARGIN = 0.5;
-
-    /** Added to the margin for Japanese, where foreign news in the development set scores much lower. */
-    private static final double JAPANESE_MARGIN = 1.5;
-
-    /** The same as {@link #MARGIN} for a user's topic, whose transfer to other languages has not been measured. */
+    /** Added to the log-odds of a user's topic in other languages, to which its transfer has not been measured. */
     private static final double OWN_TOPIC_MARGIN = 1;
-
-    /** Balances the classes of the English data approximately. */
-    private static final double GEOPOLITICS_WEIGHT = 2;
 
     private TopicTraining() {}
 
     /** Trains the model for geopolitics; throws {@link TooFewRowsException} unless both classes are present. */
     public static TopicModel fit(List<TopicArticle> articles, long seed) {
+        return fit(articles, Settings.defaults().with("seed", seed));
+    }
+
+    /** Trains the model for geopolitics with the values of a settings file. Internal to Parasift. */
+    public static TopicModel fit(List<TopicArticle> articles, Settings settings) {
         requireBothClasses(articles);
-        List<TopicArticle> english = weighted(inLanguage(articles, ""), GEOPOLITICS_WEIGHT);
+        List<TopicArticle> english = weighted(inLanguage(articles, ""), settings.number("topic.geopolitics-weight"));
         List<TopicArticle> all = new ArrayList<>(english);
         // Each language is balanced separately; otherwise the language itself would count as evidence.
-        LANGUAGES.forEach(language -> all.addAll(balanced(inLanguage(articles, language))));
+        settings.list("topic.languages").forEach(language -> all.addAll(balanced(inLanguage(articles, language))));
         SubwordWeights subwords =
-                SubwordTraining.forLargeData(VectorTable.builtIn()).fit(all, seed);
-        return new WordTraining(new WordGroups(Resources.text(WordGroups.class, "word-groups.txt")), 3)
-                .fit(english, seed)
-                .withSubwords(subwords, LanguageIdentifier.ENGLISH, margins(MARGIN))
-                .withThresholds(THRESHOLD, REVIEW);
+                SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
+        WordGroups groups = new WordGroups(Resources.text(WordGroups.class, "word-groups.txt"));
+        Map<String, Double> margins = margins(settings.number("topic.language-margin"), settings);
+        return new WordTraining(groups, settings.integer("topic.words.min-articles"), settings)
+                .fit(english)
+                .withSubwords(subwords, LanguageIdentifier.ENGLISH, margins)
+                .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"));
     }
 
     /**
@@ -74,15 +63,16 @@ public final class TopicTraining {
      */
     public static TopicModel fit(String name, List<TopicArticle> articles, VectorTable table, long seed) {
         requireBothClasses(articles);
+        Settings settings = Settings.defaults().with("seed", seed);
         List<TopicArticle> balanced = balanced(articles);
         String language = mainLanguage(articles);
-        Map<String, Double> margins = table.isBuiltIn() ? margins(OWN_TOPIC_MARGIN) : new TreeMap<>();
+        Map<String, Double> margins = table.isBuiltIn() ? margins(OWN_TOPIC_MARGIN, settings) : new TreeMap<>();
         margins.put(language, 0.0);
-        SubwordWeights subwords = SubwordTraining.forSmallData(table).fit(balanced, seed);
-        return new WordTraining(new WordGroups(""), 2)
-                .fit(balanced, seed)
+        SubwordWeights subwords = SubwordTraining.forSmallData(table, settings).fit(balanced);
+        return new WordTraining(new WordGroups(""), 2, settings)
+                .fit(balanced)
                 .withSubwords(subwords, UNSPACED.contains(language) ? "" : language, margins)
-                .withThresholds(THRESHOLD, REVIEW)
+                .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"))
                 .named(name);
     }
 
@@ -96,9 +86,9 @@ public final class TopicTraining {
         return manifest;
     }
 
-    /** Truncates a text to its first 50 words, to simulate a short article. */
+    /** Truncates a text to the first words that training uses to simulate a short article. */
     public static String lead(String text) {
-        return TopicRegression.lead(text);
+        return TopicRegression.lead(text, Settings.defaults());
     }
 
     private static void requireBothClasses(List<TopicArticle> articles) {
@@ -128,10 +118,10 @@ public final class TopicTraining {
                 .toList();
     }
 
-    private static Map<String, Double> margins(double margin) {
+    private static Map<String, Double> margins(double margin, Settings settings) {
         Map<String, Double> margins = new TreeMap<>(Map.of(LanguageIdentifier.ENGLISH, margin));
-        LANGUAGES.forEach(language -> margins.put(language, margin));
-        margins.put("ja", margin + JAPANESE_MARGIN);
+        settings.list("topic.languages").forEach(language -> margins.put(language, margin));
+        margins.replace("ja", margin + settings.number("topic.japanese-margin"));
         return margins;
     }
 

@@ -10,31 +10,28 @@ import org.parasift.features.ArticleWords;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
+import org.parasift.train.internal.settings.Settings;
 
 /** Fits the word model: logistic regression on {@link ArticleWords}, without an intercept. */
 final class WordTraining {
-    private static final double COST = 6;
-
-    /** The idf of a typical word, by which all are divided. */
-    private static final double TYPICAL_IDF = 8;
-
-    /** Scales the idf of country names, which otherwise make all news from an unseen country look like geopolitics. */
-    private static final double COUNTRY_SCALE = 0.6;
-
-    /** The fraction of a word's value that also counts for its group. */
-    private static final float GROUP_SCALE = 0.4f;
-
     private final WordGroups groups;
     private final int minDocumentFrequency;
+    private final Settings settings;
+
+    /** The fraction of a word's value that also counts for its group. */
+    private final float groupScale;
+
     private final ArticleWords words = new ArticleWords();
 
-    WordTraining(WordGroups groups, int minDocumentFrequency) {
+    WordTraining(WordGroups groups, int minDocumentFrequency, Settings settings) {
         this.groups = groups;
         this.minDocumentFrequency = minDocumentFrequency;
+        this.settings = settings;
+        this.groupScale = settings.floatNumber("topic.words.group-scale");
     }
 
     /** Returns a model with both thresholds at 0.5. */
-    TopicModel fit(List<TopicArticle> articles, long seed) {
+    TopicModel fit(List<TopicArticle> articles) {
         Idf idf = idf(articles);
         if (idf.size() == 0) {
             return TopicModel.of(0, new long[0], new double[0], idf, 0.5, 0.5);
@@ -42,11 +39,12 @@ final class WordTraining {
         long[] keys = IntStream.range(0, idf.size()).mapToLong(idf::key).toArray();
         int[] groupOf = Arrays.stream(keys).mapToInt(groups::groupOf).toArray();
         int columns = idf.size() + groups.size();
+        double cost = settings.number("topic.words.cost");
         double[] fitted = TopicRegression.fit(
-                articles, columns, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf), COST, seed);
+                articles, columns, (page, title) -> row(words.weigh(page, title, idf), idf, groupOf), cost, settings);
         // Folding the group weights into the word weights keeps the groups out of the model file.
         double[] weights = IntStream.range(0, idf.size())
-                .mapToDouble(i -> fitted[i] + (groupOf[i] < 0 ? 0 : GROUP_SCALE * fitted[idf.size() + groupOf[i]]))
+                .mapToDouble(i -> fitted[i] + (groupOf[i] < 0 ? 0 : groupScale * fitted[idf.size() + groupOf[i]]))
                 .toArray();
         return TopicModel.of(0, keys, weights, idf, 0.5, 0.5);
     }
@@ -64,10 +62,12 @@ final class WordTraining {
         groups.keys().forEach(key -> frequency.merge(key, minDocumentFrequency, Math::max));
         frequency.values().removeIf(documents -> documents < minDocumentFrequency);
         long[] keys = frequency.keySet().stream().mapToLong(Long::longValue).toArray();
+        double typicalIdf = settings.number("topic.words.typical-idf");
+        double countryScale = settings.number("topic.words.country-scale");
         float[] weights = new float[keys.length];
         for (int i = 0; i < keys.length; i++) {
             double idf = StrictMath.log1p((double) articles.size() / frequency.getOrDefault(keys[i], 1));
-            weights[i] = (float) (Math.sqrt(idf / TYPICAL_IDF) * (groups.isCountry(keys[i]) ? COUNTRY_SCALE : 1));
+            weights[i] = (float) (Math.sqrt(idf / typicalIdf) * (groups.isCountry(keys[i]) ? countryScale : 1));
         }
         return Idf.of(keys, weights);
     }
@@ -81,7 +81,7 @@ final class WordTraining {
         for (int i = 0; i < vector.size(); i++) {
             values[i] = vector.value(i);
             if (groupOf[columns[i]] >= 0) {
-                values[vector.size() + groupOf[columns[i]]] += GROUP_SCALE * values[i];
+                values[vector.size() + groupOf[columns[i]]] += groupScale * values[i];
             }
         }
         return new TopicRegression.Row(columns, values);

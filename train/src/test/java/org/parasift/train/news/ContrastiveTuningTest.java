@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.parasift.train.internal.settings.Settings;
 
 class ContrastiveTuningTest {
     private static final int SUBJECTS = 12;
@@ -92,7 +93,7 @@ class ContrastiveTuningTest {
     void paragraphsFindTheirArticles() {
         float[][] vectors = vectors();
         assertThat(found(vectors)).isLessThan(0.75);
-        ContrastiveTuning.tune(articles(600, 1), vectors, 4, 1);
+        ContrastiveTuning.tune(articles(600, 1), vectors, 4, Settings.defaults(), 1);
         assertThat(found(vectors)).isGreaterThan(0.9);
     }
 
@@ -101,9 +102,9 @@ class ContrastiveTuningTest {
         float[][] one = vectors();
         float[][] same = vectors();
         float[][] other = vectors();
-        ContrastiveTuning.tune(articles(100, 1), one, 1, 1);
-        ContrastiveTuning.tune(articles(100, 1), same, 1, 1);
-        ContrastiveTuning.tune(articles(100, 1), other, 1, 2);
+        ContrastiveTuning.tune(articles(100, 1), one, 1, Settings.defaults(), 1);
+        ContrastiveTuning.tune(articles(100, 1), same, 1, Settings.defaults(), 1);
+        ContrastiveTuning.tune(articles(100, 1), other, 1, Settings.defaults(), 2);
         assertThat(one).isDeepEqualTo(same);
         assertThat(Arrays.deepEquals(one, other)).isFalse();
     }
@@ -111,14 +112,14 @@ class ContrastiveTuningTest {
     @Test
     void noEpochsChangeNothing() {
         float[][] vectors = vectors();
-        ContrastiveTuning.tune(articles(100, 1), vectors, 0, 1);
+        ContrastiveTuning.tune(articles(100, 1), vectors, 0, Settings.defaults(), 1);
         assertThat(vectors).isDeepEqualTo(vectors());
     }
 
     @Test
     void fewArticlesOnlyScale() {
         float[][] vectors = vectors();
-        ContrastiveTuning.tune(articles(15, 1), vectors, 4, 1);
+        ContrastiveTuning.tune(articles(15, 1), vectors, 4, Settings.defaults(), 1);
         float factor = vectors[0][0] / vectors()[0][0];
         float[][] before = vectors();
         double length = 0;
@@ -136,7 +137,7 @@ class ContrastiveTuningTest {
     @Test
     void wordsOfNothingStayFinite() {
         float[][] vectors = new float[SUBJECTS * WORDS_OF_A_SUBJECT + COMMON][DIMENSIONS];
-        ContrastiveTuning.tune(articles(40, 1), vectors, 2, 1);
+        ContrastiveTuning.tune(articles(40, 1), vectors, 2, Settings.defaults(), 1);
         for (float[] vector : vectors) {
             for (float number : vector) {
                 assertThat(number).isFinite();

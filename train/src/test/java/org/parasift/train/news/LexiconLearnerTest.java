@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.features.Lexicon;
 import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
+import org.parasift.train.internal.settings.Settings;
 
 class LexiconLearnerTest {
     private static final String[] WAR = {"army", "tank", "missile", "border", "troop", "siege", "truce"};
@@ -31,7 +32,7 @@ class LexiconLearnerTest {
             }
             articles.add(Article.of("a" + a, List.of(text + ".")));
         }
-        return LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 0, 1);
+        return LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 0, Settings.defaults(), 1);
     }
 
     private static double cosine(Lexicon lexicon, String one, String other) {
@@ -105,8 +106,8 @@ class LexiconLearnerTest {
             paragraphs.add("Everybody knows of other stories that went on for longer.");
             articles.add(Article.of("a" + a, paragraphs));
         }
-        Lexicon before = LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 0, 1);
-        Lexicon after = LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 2, 1);
+        Lexicon before = LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 0, Settings.defaults(), 1);
+        Lexicon after = LexiconLearner.learn(articles, Tokenizer.standard(), 1000, 4, 2, Settings.defaults(), 1);
         return !Arrays.equals(before.vector(row(before, "army")), after.vector(row(after, "army")));
     }
 }

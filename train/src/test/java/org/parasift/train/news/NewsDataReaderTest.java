@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 
@@ -34,6 +35,14 @@ class NewsDataReaderTest {
                 folder.resolve("pages-train.csv"),
                 "article,paragraph,label,kind,sure,source,text\np,0,on-topic,body,yes,cleaneval www.news.example.co.uk,A story.\n");
         Files.writeString(folder.resolve("headlines.csv"), "kind,text\nnews,A headline\n");
+        String fresh =
+                "article,paragraph,label,kind,sure,site,licence,text\nu,0,spam,promo,yes,u.com,none,Not licensed\n";
+        Files.writeString(folder.resolve("fresh-articles.csv"), fresh);
+        Files.writeString(folder.resolve("fresh-pages.csv"), fresh);
+        Files.createDirectory(folder.resolve("html"));
+        for (String pages : NewsDataReader.WEB_PAGES) {
+            Files.writeString(folder.resolve(pages), "");
+        }
         raw("{\"id\":\"r\",\"site\":\"c.com\",\"topic\":\"china\",\"title\":\"T\",\"text\":\"One.\\nTwo.\"}\n");
     }
 
@@ -86,6 +95,13 @@ class NewsDataReaderTest {
         assertThatThrownBy(() -> NewsDataReader.read(folder, files))
                 .isInstanceOf(InputException.class)
                 .hasMessageContainingAll(one, two, three);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"fresh-articles.csv", "fresh-pages.csv", "html/html-more.jsonl.xz"})
+    void missingFileIsAnError(String name) throws IOException {
+        Files.delete(folder.resolve(name));
+        assertThatThrownBy(() -> NewsDataReader.read(folder, LabelFiles.NONE)).hasMessageContaining(name);
     }
 
     @Test

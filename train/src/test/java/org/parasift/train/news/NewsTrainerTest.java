@@ -15,13 +15,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.settings.Settings;
 
 class NewsTrainerTest {
     /** Site spam learns headlines and repeats from splices, and no foreign prose. */
     @ParameterizedTest
     @CsvSource({"body, 0.03", "title, 1", "repeat, 0.3", "teaser, 0.25", "blurb, 0"})
     void aSplicedRowWeighsWhatItsKindDoes(String kind, float weight) {
-        assertThat(NewsTrainer.weight(kind, NewsSettings.USUAL)).isEqualTo(weight);
+        assertThat(NewsTrainer.weight(kind, NewsSettings.USUAL, Settings.defaults()))
+                .isEqualTo(weight);
     }
 
     /** Other stories are put into labelled articles too, unless these may hold such prose; their own is put nowhere. */
@@ -48,7 +50,7 @@ class NewsTrainerTest {
         }
         NewsData data =
                 new NewsData(labelled, List.of(), raw, List.of(), Set.of(), clusters, Set.of(), new TreeMap<>());
-        List<Example> rows = NewsTrainer.synthetic(data, 300, 1);
+        List<Example> rows = NewsTrainer.synthetic(data, 300, Settings.defaults());
         for (String host : List.of("pure0", "pure4", "plain")) {
             assertThat(rows)
                     .anyMatch(row -> row.kind().equals("body") && row.text().contains(host));

@@ -6,13 +6,15 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.parasift.train.internal.settings.Settings;
 
 class PmiMatrixTest {
     private static final int WORDS = 60;
 
     /** Whether a word has anything in common with any other. */
     private static boolean isKnown(int word, int[]... paragraphs) {
-        float[] place = PmiMatrix.of(List.<int[][]>of(paragraphs), WORDS).columnVectors(8, 1)[word];
+        float[] place = PmiMatrix.of(List.<int[][]>of(paragraphs), WORDS, Settings.defaults())
+                .columnVectors(8, 1)[word];
         return IntStream.range(0, place.length).anyMatch(d -> Math.abs(place[d]) > 1e-6);
     }
 
@@ -41,7 +43,7 @@ class PmiMatrixTest {
         double ofOneToNone = Math.log(2 * sum / (Math.pow(2, 0.75) * 3));
         double ofTwoToNone = Math.log(sum / 3);
         double ofNoneToBoth = Math.log(sum / Math.pow(3, 0.75));
-        float[][] places = PmiMatrix.of(List.<int[][]>of(new int[][] {{0, 1}, {1, 0}, {0, 2}}), 3)
+        float[][] places = PmiMatrix.of(List.<int[][]>of(new int[][] {{0, 1}, {1, 0}, {0, 2}}), 3, Settings.defaults())
                 .columnVectors(2, 1);
         assertThat(square(places[0])).isCloseTo(Math.hypot(ofOneToNone, ofTwoToNone), within(1e-5));
         assertThat(square(places[1])).isCloseTo(ofNoneToBoth / Math.sqrt(2), within(1e-5));
@@ -66,7 +68,7 @@ class PmiMatrixTest {
     void ofTooLongTextsEverySecondArticleIsLookedAt() {
         List<int[][]> articles =
                 List.of(new int[][] {{0, 1}}, new int[][] {{2, 3}, new int[PmiMatrix.MAX_WORDS]}, new int[][] {{4, 5}});
-        float[][] places = PmiMatrix.of(articles, WORDS).columnVectors(8, 1);
+        float[][] places = PmiMatrix.of(articles, WORDS, Settings.defaults()).columnVectors(8, 1);
         assertThat(square(places[0])).isPositive();
         assertThat(square(places[2])).isZero();
         assertThat(square(places[4])).isPositive();
@@ -78,7 +80,7 @@ class PmiMatrixTest {
      */
     private static boolean differ(int between) {
         int[] paragraph = IntStream.rangeClosed(9, 10 + between).toArray();
-        float[][] places = PmiMatrix.of(List.<int[][]>of(new int[][] {paragraph, {2, 3}}), WORDS)
+        float[][] places = PmiMatrix.of(List.<int[][]>of(new int[][] {paragraph, {2, 3}}), WORDS, Settings.defaults())
                 .columnVectors(8, 1);
         int last = 10 + between;
         return IntStream.range(0, places[9].length).anyMatch(d -> Math.abs(places[9][d] - places[last][d]) > 1e-3);

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.internal.settings.Settings;
 
 class SiteWeightsTest {
     private static Example row(String site) {
@@ -24,7 +25,7 @@ class SiteWeightsTest {
                 rows.add(row("small.org"));
             }
         }
-        SiteWeights weights = new SiteWeights(rows);
+        SiteWeights weights = new SiteWeights(rows, Settings.defaults());
         assertThat(weights.of(row("small.org"))).isEqualTo(1);
         assertThat(weights.of(row("large.org"))).isCloseTo(0.5f, within(1e-6f));
         assertThat(weights.of(row("unheard-of.org"))).isEqualTo(1);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.settings.Settings;
 
 class WebPagesTest {
     private static final String FIRST = "Peru and Ecuador reopened their border bridge on Monday morning.";
@@ -35,6 +36,7 @@ class WebPagesTest {
                         .put("id", "a")
                         .put("html", html)
                         .put("body", body),
-                "example.org");
+                "example.org",
+                Settings.defaults());
     }
 }

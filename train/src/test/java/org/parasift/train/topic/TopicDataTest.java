@@ -35,6 +35,9 @@ class TopicDataTest {
         write("articles-dev.csv", "article,paragraph,label,text\nheld-out,0,on-topic,h\n");
         write("subjects.csv", "article,subject\nmixed,mixed\noverridden,geopolitics\nheld-out,geopolitics\n");
         write(TopicData.LABELS, "article,subject\nadded,other\noverridden,borderline\n");
+        write(TopicData.MULTILINGUAL_POOL, "");
+        Files.createDirectory(folder.resolve("synthetic"));
+        write("synthetic/briefs.jsonl", "");
     }
 
     private void write(String name, String text) throws IOException {
@@ -59,7 +62,6 @@ class TopicDataTest {
 
     @Test
     void addsTheModelWrittenBriefs() throws IOException {
-        Files.createDirectory(folder.resolve("synthetic"));
         write("synthetic/briefs.jsonl", "{\"id\":\"brief-1\",\"topic\":\"other\",\"text\":\"A cake.\"}\n");
         TopicData data = TopicData.training(folder, folder);
         assertThat(data.articles()).extracting(TopicArticle::id).contains("brief-1");

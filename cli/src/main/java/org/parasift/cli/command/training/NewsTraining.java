@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.ParagraphClassifier;
@@ -15,15 +16,17 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.ScoreTable;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.BuiltInTraining;
-import org.parasift.train.news.LabelFiles;
 import org.parasift.train.news.NewsPreset;
 import org.parasift.train.news.RawArticle;
 
 /** Implements the modes of {@code train} that follow the recipe of the built-in model. */
-record NewsTraining(Console console, long seed, Path output) {
+record NewsTraining(Console console, Path output) {
     /** Implements {@code --preset news}: trains the first stage of the built-in model on a user's articles. */
-    void preset(Corpus corpus, List<String> unlabelled) throws IOException {
+    void preset(Corpus corpus, List<String> unlabelled, long seed) throws IOException {
         List<RawArticle> raw = UnlabelledArticles.read(console, unlabelled);
         NewsPreset.Result result = NewsPreset.run(corpus, raw, seed, console::say);
         StringBuilder text = new StringBuilder("data      " + corpus.name() + ": "
@@ -42,29 +45,45 @@ record NewsTraining(Console console, long seed, Path output) {
     }
 
     /** Implements {@code --shipped}: rebuilds the built-in model and compares the result with the one in this build. */
-    void shipped(Path folder) throws IOException {
+    void shipped(Path folder, Settings settings, Optional<Path> cache) throws IOException {
         console.say("reading " + folder);
-        Model model = BuiltInTraining.run(folder, labelFiles(), seed, console::say);
+        Model model;
+        try {
+            model = BuiltInTraining.run(folder, labelFolder(), settings, cache, console::say);
+        } catch (TooFewRowsException e) {
+            String problem = "too few examples: " + e.getMessage();
+            throw new InputException(folder.toString(), 0, problem, "more data, or settings that keep more of it")
+                    .causedBy(e);
+        }
         String wrote = ModelOption.writeAndDescribe(console, model, output);
         console.describe(wrote + "built in  " + comparison(model) + "\n", OptionValues.isDash(output));
     }
 
-    private LabelFiles labelFiles() throws IOException {
+    private Path labelFolder() throws IOException {
         Path legacy = console.root().resolve("labels");
         Path folder = Files.isDirectory(legacy) ? legacy : console.root().resolve("train/labels");
         if (!Files.isDirectory(folder)) {
             throw new IOException("no folder " + folder + " (expected the project's label files)");
         }
-        return LabelFiles.in(folder);
+        return folder;
     }
 
     private static String comparison(Model model) throws IOException {
         try {
-            boolean same = Arrays.equals(
-                    ModelOption.bytes(ParagraphClassifier.builtIn().model()), ModelOption.bytes(model));
-            return same ? "identical to the new model" : "differs from the new model";
+            Model builtIn = ParagraphClassifier.builtIn().model();
+            if (same(builtIn, model)) {
+                return "identical to the new model";
+            }
+            boolean sameParameters = same(builtIn.withManifest(model.manifest()), model);
+            return sameParameters
+                    ? "identical to the new model, except for the manifest"
+                    : "differs from the new model";
         } catch (ModelFormatException e) {
             return "not available for comparison";
         }
+    }
+
+    private static boolean same(Model one, Model other) throws IOException {
+        return Arrays.equals(ModelOption.bytes(one), ModelOption.bytes(other));
     }
 }

@@ -23,6 +23,7 @@ import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.fit.BinaryRelevance;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.xgboost.XGBoostLibrary;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.Findings;
@@ -50,7 +51,8 @@ import picocli.CommandLine.Parameters;
                   parasift train topics.csv --label-column topic --compact -o small.psm
                   parasift train tags.csv --multi-label -o tags.psm
                   parasift train --preset news articles.csv --unlabelled crawl/ -o mine.psm
-                  parasift train --shipped DIR -o news.psm""")
+                  parasift train --shipped DIR -o news.psm
+                  parasift train --shipped DIR --settings experiment.properties --cache cache/ -o experiment.psm""")
 public final class TrainCommand extends BaseCommand {
     /** Options that do not apply to fine-tuning. */
     private static final List<String> SCRATCH_OPTIONS =
@@ -137,6 +139,22 @@ public final class TrainCommand extends BaseCommand {
             description = "Rebuild the built-in model from its data folder (default output: model/news.psm).")
     private @Nullable Path shipped;
 
+    @Mixin
+    private final SettingsOption settingsFile = new SettingsOption();
+
+    @Option(
+            names = "--print-settings",
+            description = "Print the commented default settings of the built-in models, and exit.")
+    private boolean printSettings;
+
+    @Option(
+            names = "--cache",
+            paramLabel = "DIR",
+            description =
+                    "Keep the stages of --shipped in this folder, and repeat only those whose data, settings or code"
+                            + " changed.")
+    private @Nullable Path cache;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
@@ -157,6 +175,15 @@ public final class TrainCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        if (printSettings) {
+            check(
+                    spec.commandLine().getParseResult().matchedArgs().size() == 1,
+                    "--print-settings takes no other arguments; redirect the output to save it");
+            console.out().write(Settings.defaultFile());
+            return;
+        }
+        Optional<String> ofShipped = given(List.of("--settings", "--cache"));
+        check(shipped != null || ofShipped.isEmpty(), ofShipped.orElse("") + " requires --shipped");
         Path from = data == null ? Seeds.folder(console) : data;
         boolean modelOut = OptionValues.isDash(output);
         check(!modelOut || !report.instead(), "-o - and --report - cannot both write to standard output");
@@ -172,7 +199,7 @@ public final class TrainCommand extends BaseCommand {
                 tuning.isEmpty() || scratch.isEmpty(),
                 tuning.orElse("") + " applies to fine-tuning and cannot be combined with " + scratch.orElse(""));
         if (shipped != null || preset != null) {
-            trainNews(new NewsTraining(console, seed, output("news.psm")));
+            trainNews(new NewsTraining(console, output("news.psm")));
             return;
         }
         check(unlabelled.isEmpty(), "--unlabelled requires --preset news");
@@ -197,9 +224,10 @@ public final class TrainCommand extends BaseCommand {
                 "--preset news requires DATA and --unlabelled DIR");
         XGBoostLibrary.require();
         if (shipped != null) {
-            training.shipped(shipped);
+            Settings settings = settingsFile.read(given(List.of("--seed")).isPresent() ? seed : null);
+            training.shipped(shipped, settings, Optional.ofNullable(cache));
         } else {
-            training.preset(columns.read(console, data), unlabelled);
+            training.preset(columns.read(console, data), unlabelled, seed);
         }
     }
 

@@ -8,14 +8,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.MarkupModel;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.train.corpus.Hashes;
+import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.markup.MarkupTraining;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,7 +31,8 @@ import picocli.CommandLine.Parameters;
                 Each input line is a JSON object with the fields html (the page), body (its article text) and site. The optional field extras lists headlines, standfirsts and captions that body omits; they are not trained as spam. Use the result with --markup-model.
 
                 Examples:
-                  parasift train-markup pages.jsonl -o markup.psm""")
+                  parasift train-markup pages.jsonl -o markup.psm
+                  parasift train-markup pages.jsonl --settings experiment.properties -o markup.psm""")
 public final class TrainMarkupCommand extends BaseCommand {
     @Parameters(paramLabel = "FILE", arity = "1..*", description = "JSONL files of pages, optionally compressed.")
     private List<Path> files = List.of();
@@ -40,10 +44,14 @@ public final class TrainMarkupCommand extends BaseCommand {
     private Path output = Path.of("markup.psm");
 
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
-    private long seed = 1;
+    private @Nullable Long seed;
+
+    @Mixin
+    private final SettingsOption settingsFile = new SettingsOption();
 
     @Override
     protected void run() throws IOException {
+        Settings settings = settingsFile.read(seed);
         List<LabelledPage> pages = new ArrayList<>();
         Map<String, String> manifest = new TreeMap<>();
         for (Path file : files) {
@@ -51,10 +59,10 @@ public final class TrainMarkupCommand extends BaseCommand {
             manifest.put("sha256 " + file.getFileName(), Hashes.sha256(Files.readAllBytes(file)));
         }
         console.say("read      " + pages.size() + " pages");
-        MarkupModel model = new MarkupTraining(pages, seed).fit(page -> true, manifest);
+        MarkupModel model = new MarkupTraining(pages, settings).fit(page -> true, manifest);
         int used = Integer.parseInt(model.manifest().getOrDefault("pages", "0"));
         if (used < pages.size()) {
-            console.complain("skipped " + (pages.size() - used) + " pages that show less than half of their body");
+            console.complain("skipped " + (pages.size() - used) + " pages that show too little of their body");
         }
         if (OptionValues.isDash(output)) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();

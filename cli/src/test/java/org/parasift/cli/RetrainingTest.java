@@ -1,0 +1,227 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.XGBoostAssumption.assumeXGBoost;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.MarkupModel;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Verdict;
+import org.parasift.cli.command.ExitCode;
+import org.parasift.text.Article;
+import org.parasift.train.internal.settings.Settings;
+
+/** Tests {@code train --shipped} with its settings and cache, on tiny synthetic data. All tests share one warm cache. */
+class RetrainingTest {
+    @TempDir
+    static Path shared;
+
+    @TempDir
+    Path folder;
+
+    private static Run first;
+
+    @BeforeAll
+    static void trainOnce() throws IOException {
+        assumeXGBoost();
+        writeFiles(shared);
+        first = train(shared, shared.resolve("first.psm"), "", "--cache", cache());
+        assertThat(first.code()).as(first.err()).isZero();
+    }
+
+    private static void writeFiles(Path root) throws IOException {
+        BuiltInTrainingFiles.data(root.resolve("data"));
+        BuiltInTrainingFiles.labels(root.resolve("train/labels"));
+    }
+
+    private static Path cache() {
+        return shared.resolve("cache");
+    }
+
+    /** Trains on the files of a project folder, with the small settings and one more line. */
+    private static Run train(Path root, Path model, String setting, Object... options) throws IOException {
+        Path settings = model.resolveSibling("experiment.properties");
+        Files.writeString(settings, setting + "\n" + BuiltInTrainingFiles.SMALL_SETTINGS);
+        List<Object> arguments = new ArrayList<>(List.of("train", "--shipped", root.resolve("data"), "-o", model));
+        arguments.addAll(List.of("--settings", settings));
+        arguments.addAll(List.of(options));
+        return Run.in(root, "", arguments.toArray());
+    }
+
+    private Path output() {
+        return folder.resolve("new.psm");
+    }
+
+    /** Returns the stages that a successful run has computed, in order. */
+    private static String computed(Run run) {
+        assertThat(run.code()).as(run.err()).isZero();
+        Stream<String> lines = run.err().lines().filter(line -> line.contains(": computed in "));
+        return String.join(", ", lines.map(line -> line.replaceFirst(":.*", "")).toList());
+    }
+
+    @Test
+    void allStagesTogetherGiveAWorkingModel() throws IOException {
+        assertThat(computed(first))
+                .isEqualTo("topic model, data, other languages, word vectors, first stage, second stage, calibration");
+        Model model = ModelFile.read(shared.resolve("first.psm"));
+        assertThat(model.secondTrees().orElseThrow().size()).isEqualTo(15 + 5);
+        assertThat(model.otherLanguages()).isPresent();
+        assertThat(model.judgesSubject()).isTrue();
+        assertThat(model.omittedRules()).containsExactly(FixedRule.LONG_PARAGRAPH, FixedRule.SINGLE_LINE);
+
+        List<Verdict> verdicts =
+                ParagraphClassifier.of(model).classify(Article.of("new", BuiltInTrainingFiles.unseenArticle()));
+        assertThat(verdicts.subList(0, 9)).map(Verdict::label).containsOnly("on-topic");
+        assertThat(verdicts.subList(9, 11)).map(Verdict::label).containsOnly("spam");
+    }
+
+    @Test
+    void inspectShowsTheEffectiveSettings() {
+        assertThat(Run.in(shared, "", "inspect", shared.resolve("first.psm")).out())
+                .contains("  settings.folds = 2\n", "  settings.omitted-rules = long-paragraph, single-line\n")
+                .doesNotContain("settings.markup.");
+    }
+
+    @Test
+    void anUnchangedRunComputesNothingAndGivesTheSameBytes() throws IOException {
+        assertThat(computed(train(shared, output(), "", "--cache", cache()))).isEmpty();
+        assertThat(output()).hasSameBinaryContentAs(shared.resolve("first.psm"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            omitted-rules = story-sentence       | ''
+            topic.words.cost = 2                 | topic model
+            other-languages.offset = 0           | other languages
+            calibration.review-threshold = 0.1   | calibration
+            second-stage.boilerplate.lambda = 1  | second stage, calibration
+            text-scores.spam-weight = 1          | first stage, second stage, calibration
+            word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration
+            """)
+    void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
+        assertThat(computed(train(shared, output(), setting, "--cache", cache())))
+                .isEqualTo(stages);
+        Path original = shared.resolve("first.psm");
+        Path changed = folder.resolve("same-manifest.psm");
+        ModelFile.write(
+                ModelFile.read(output()).withManifest(ModelFile.read(original).manifest()), changed);
+        assertThat(Files.mismatch(changed, original))
+                .as("the parameters differ")
+                .isNotNegative();
+    }
+
+    /** The first change trains on cached word vectors, and the second on a cached first stage. */
+    @ParameterizedTest
+    @CsvSource({"first-stage.boilerplate.depth = 2", "second-stage.boilerplate.depth = 2"})
+    void aPartlyCachedRunEqualsAnUncachedOne(String setting) throws IOException {
+        Path uncached = folder.resolve("uncached.psm");
+        assertThat(train(shared, output(), setting, "--cache", cache()).err())
+                .containsPattern("(vectors|stage): cached");
+        assertThat(computed(train(shared, uncached, setting))).isEqualTo(computed(first));
+        assertThat(output()).hasSameBinaryContentAs(uncached);
+    }
+
+    @Tag("slow")
+    @Test
+    void theSeedOptionOverridesTheFileAndRepeatsAllButReading() throws IOException {
+        assertThat(computed(train(shared, output(), "seed = 2", "--seed", 3, "--cache", cache())))
+                .isEqualTo(computed(first).replace("data, ", ""));
+        assertThat(ModelFile.read(output()).manifest()).containsEntry("settings.seed", "3");
+    }
+
+    @Test
+    void changedTopicLabelsDoNotRepeatTheParagraphModel() throws IOException {
+        writeFiles(folder);
+        Files.writeString(folder.resolve("train/labels/topics.csv"), "article,subject\npool1,other\n");
+        assertThat(computed(train(folder, output(), "", "--cache", cache()))).isEqualTo("topic model, data");
+    }
+
+    @Test
+    @Tag("slow")
+    void anAddedLabelFileRepeatsEverything() throws IOException {
+        writeFiles(folder);
+        Files.writeString(
+                folder.resolve("train/labels/mine.csv"), "article,paragraph,label,kind,sure\nraw1,9,spam,promo,yes\n");
+        Run run = train(folder, output(), "", "--cache", cache());
+        assertThat(computed(run)).isEqualTo(computed(first));
+        assertThat(run.err()).contains("warning: training on " + folder.resolve("train/labels/mine.csv"));
+    }
+
+    @Test
+    void theFoldModelsPropertyNamesTheCache() throws IOException {
+        System.setProperty("parasift.foldModels", cache().toString());
+        try {
+            assertThat(computed(train(shared, output(), ""))).isEmpty();
+        } finally {
+            System.clearProperty("parasift.foldModels");
+        }
+    }
+
+    @Test
+    void aChangedFileIsAWarningAndMissingFilesAreOneError() throws IOException {
+        assertThat(first.err()).contains("warning: " + shared.resolve("data/headlines.csv") + " has changed");
+        writeFiles(folder);
+        Files.delete(folder.resolve("data/topics/multi-pool.jsonl.xz"));
+        Files.delete(folder.resolve("train/labels/synthetic/about.txt"));
+        Run run = train(folder, output(), "");
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err())
+                .contains("topics/multi-pool.jsonl.xz", "synthetic/about.txt")
+                .doesNotContain("computed");
+    }
+
+    @Test
+    void aBadSettingIsReportedBeforeAnythingIsRead() throws IOException {
+        Run run = train(folder, output(), "topic.drop-threshold = 2");
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err())
+                .contains("experiment.properties:1: topic.drop-threshold = '2'")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void theDefaultFileCanBePrinted() {
+        assertThat(Run.in(folder, "", "train", "--print-settings").out())
+                .startsWith("# Training settings")
+                .isEqualTo(Settings.defaultFile());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--cache cache", "--settings my.properties", "--print-settings -o my.properties"})
+    void optionsThatWouldBeIgnoredAreUsageErrors(String options) {
+        Run run = Run.in(folder, "", (Object[]) ("train " + options).split(" ", -1));
+        assertThat(run.code()).isEqualTo(ExitCode.WRONG_USAGE);
+        assertThat(run.err()).contains(options.split(" ", -1)[0]);
+    }
+
+    @Test
+    void trainMarkupUsesAndRecordsItsSettings() throws IOException {
+        Path settings = Files.writeString(folder.resolve("markup.properties"), "markup.second.rounds = 3\nseed = 5\n");
+        Path pages = shared.resolve("data/html/html-dev.jsonl.xz");
+        Run run = Run.in(folder, "", "train-markup", pages, "--settings", settings, "-o", output());
+        assertThat(run.code()).as(run.err()).isZero();
+        try (InputStream in = Files.newInputStream(output())) {
+            Map<String, String> manifest = MarkupModel.read(in).manifest();
+            assertThat(manifest)
+                    .containsEntry("settings.markup.second.rounds", "3")
+                    .containsEntry("seed", "5");
+            assertThat(manifest.get("second stage")).contains("rounds=3,");
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package org.parasift.train.news;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.FixedRule;
+import org.parasift.classify.MarkupModel;
+import org.parasift.classify.Model;
+import org.parasift.train.eval.CrossValidator;
+import org.parasift.train.eval.Scores;
+import org.parasift.train.fit.Fitter;
+import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.cache.Codec;
+import org.parasift.train.internal.cache.StageCache;
+import org.parasift.train.internal.data.TrainingFiles;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.topic.TopicData;
+import org.parasift.train.topic.TopicTraining;
+
+/** Runs every {@link Stage} and assembles the built-in model. The data is read only if a stage that needs it is not cached. */
+final class BuiltInStages {
+    /** Starts the manifest keys of the metrics on the {@link HeldOutSets}. */
+    private static final String SET_SCORES = "scores.set.";
+
+    private final TrainingFiles files;
+    private final LabelFiles labels;
+    private final Settings settings;
+    private final StageCache cache;
+    private final Consumer<String> progress;
+    private @Nullable NewsData data;
+
+    BuiltInStages(
+            TrainingFiles files, LabelFiles labels, Settings settings, StageCache cache, Consumer<String> progress) {
+        this.files = files;
+        this.labels = labels;
+        this.settings = settings;
+        this.cache = cache;
+        this.progress = progress;
+    }
+
+    /** Trains the model. The short stages come first, so that a fault in their data shows early. */
+    Model run() throws IOException {
+        Model topic = Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
+        // Later stages depend only on what the reader has used, and so not on the topic model's files.
+        SortedMap<String, String> dataKey =
+                Stage.DATA.run(cache, settings, files.hashes(), StageCodecs.HASHES, own -> DataKey.of(data()));
+        MarkupModel languages =
+                Stage.OTHER_LANGUAGES.run(cache, settings, dataKey, Codec.MARKUP_MODEL, this::otherLanguages);
+        Model paragraphs = Stage.CALIBRATION.run(
+                cache, settings, dataKey, StageCodecs.MODEL, own -> calibratedModel(dataKey, own));
+        reportScores(paragraphs);
+        return assemble(paragraphs, languages, topic);
+    }
+
+    /** Returns an otherwise empty model with the topic model and its manifest entries. */
+    private Model topicModel(Settings own) throws IOException {
+        TopicData topics = TopicData.training(files.dataFolder(), files.labelFolder(), own);
+        files.requireUnchanged();
+        return StageCodecs.EMPTY
+                .withTopicModel(TopicTraining.fit(topics.articles(), own))
+                .withManifest(TopicTraining.manifest(topics));
+    }
+
+    private NewsData data() throws IOException {
+        if (data == null) {
+            NewsData read = NewsDataReader.read(files.dataFolder(), labels, Stage.DATA.select(settings));
+            files.requireUnchanged();
+            progress.accept("read " + read.labelled().size() + " paragraphs of articles and "
+                    + read.pages().size() + " lines of pages");
+            data = read;
+        }
+        return data;
+    }
+
+    private MarkupModel otherLanguages(Settings own) throws IOException {
+        OtherLanguageTraining training = new OtherLanguageTraining(files.dataFolder(), labels, data(), own);
+        files.requireUnchanged();
+        if (training.texts().isEmpty()) {
+            throw new TooFewRowsException("no labelled article or web page is in a language other than English");
+        }
+        return training.fit(language -> true);
+    }
+
+    /** Returns the paragraph model with its calibration, thresholds and cross-validated metrics. */
+    private Model calibratedModel(Map<String, String> dataKey, Settings own) throws IOException {
+        HeldOutSets sets = HeldOutSets.read(files.dataFolder(), data());
+        files.requireUnchanged();
+        NewsFolds folds = NewsFolds.bySite(data(), own.integer("folds"), own.seed());
+        NewsSettings recipe = NewsSettings.builtIn(own);
+        int threads = CrossValidator.DEFAULT.threads();
+        List<Model> models = new ParagraphStages(folds, dataKey, recipe, own, cache, threads, progress).secondStage();
+
+        CrossValidation bySite = CrossValidation.ofUnselected(folds, models.subList(0, folds.folds()));
+        NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite, own);
+        Scores scores = decisions.scores(bySite, own.seed());
+        Map<String, String> manifest = NewsManifest.ofBuiltIn(folds, recipe, scores, own.seed());
+        sets.predict(bySite, decisions)
+                .forEach((set, rows) -> manifest.put(
+                        SET_SCORES + set.replace(' ', '-'), describe(Scores.of(NewsData.LABELS, rows, own.seed()))));
+        return decisions.applyTo(models.get(folds.folds())).withManifest(manifest);
+    }
+
+    private static String describe(Scores scores) {
+        double f1 = scores.label(NewsData.SPAM).f1();
+        return String.format(Locale.ROOT, "spam F1 %.3f, on-topic recall %.4f", f1, scores.kept());
+    }
+
+    private void reportScores(Model model) {
+        model.manifest().forEach((key, metrics) -> {
+            if (key.startsWith(SET_SCORES)) {
+                String set = key.substring(SET_SCORES.length()).replace('-', ' ');
+                progress.accept("held-out sites, " + set + ": " + metrics);
+            }
+        });
+    }
+
+    private Model assemble(Model paragraphs, MarkupModel languages, Model topic) {
+        Model model = paragraphs
+                .withOtherLanguages(languages)
+                .withTopicModel(topic.topicModel().orElseThrow());
+        for (FixedRule rule : settings.rules("omitted-rules")) {
+            model = model.without(rule);
+        }
+        Map<String, String> manifest = new TreeMap<>(paragraphs.manifest());
+        manifest.putAll(topic.manifest());
+        manifest.putAll(settings.without("markup").manifest());
+        return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
+    }
+}

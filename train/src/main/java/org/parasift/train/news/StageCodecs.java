@@ -1,0 +1,59 @@
+package org.parasift.train.news;
+
+import java.io.IOException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.function.Function;
+import org.parasift.classify.Link;
+import org.parasift.classify.Model;
+import org.parasift.classify.Trees;
+import org.parasift.features.FeatureFamily;
+import org.parasift.features.FeatureRecipe;
+import org.parasift.features.Knowledge;
+import org.parasift.features.Weighting;
+import org.parasift.token.Tailoring;
+import org.parasift.train.internal.cache.Codec;
+
+/** Stores the results of stages that are only parts of a model. Each is put into an otherwise empty model. */
+final class StageCodecs {
+    /** A news model without trees, which can hold any part of a model. */
+    static final Model EMPTY = emptyModel();
+
+    static final Codec<Model> MODEL = through(List::of, models -> models.get(0));
+
+    static final Codec<SortedMap<String, String>> HASHES =
+            through(hashes -> List.of(EMPTY.withManifest(hashes)), models -> models.get(0)
+                    .manifest());
+
+    static final Codec<UnsupervisedKnowledge> WORD_VECTORS = through(
+            known -> List.of(EMPTY.with(known.growing()), EMPTY.with(known.serving())),
+            models -> new UnsupervisedKnowledge(
+                    models.get(0).knowledge(), models.get(1).knowledge()));
+
+    private StageCodecs() {}
+
+    private static Model emptyModel() {
+        FeatureFamily.Shape shape = new FeatureFamily.Shape();
+        Weighting counts = new Weighting(Weighting.Tf.COUNT, false, false);
+        FeatureRecipe recipe = new FeatureRecipe(EnumSet.noneOf(Tailoring.class), List.of(shape), counts);
+        List<String> columns =
+                shape.columns().stream().map(column -> column.name()).toList();
+        Trees none = Trees.builder(columns, new double[2]).build();
+        return Model.trees(recipe, NewsData.LABELS, Link.EITHER, none, Knowledge.NONE);
+    }
+
+    private static <T> Codec<T> through(Function<T, List<Model>> wrap, Function<List<Model>, T> unwrap) {
+        return new Codec<>() {
+            @Override
+            public List<byte[]> encode(T result) throws IOException {
+                return MODELS.encode(wrap.apply(result));
+            }
+
+            @Override
+            public T decode(List<byte[]> files) throws IOException {
+                return unwrap.apply(MODELS.decode(files));
+            }
+        };
+    }
+}
