@@ -106,15 +106,28 @@ class RetrainingTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            omitted-rules = story-sentence       | ''
             topic.words.cost = 2                 | topic model
+            second-stage.boilerplate.lambda = 1  | second stage, calibration
+            """)
+    void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
+        assertRepeats(setting, stages);
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            omitted-rules = story-sentence       | ''
             other-languages.offset = 0           | other languages
             calibration.review-threshold = 0.1   | calibration
-            second-stage.boilerplate.lambda = 1  | second stage, calibration
             text-scores.spam-weight = 1          | first stage, second stage, calibration
             word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration
             """)
-    void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
+    void theSameHoldsForTheOtherSections(String setting, String stages) throws IOException {
+        assertRepeats(setting, stages);
+    }
+
+    /** Checks which stages a setting repeats, and that it changes more of the model than the manifest. */
+    private void assertRepeats(String setting, String stages) throws IOException {
         assertThat(computed(train(shared, output(), setting, "--cache", cache())))
                 .isEqualTo(stages);
         Path original = shared.resolve("first.psm");
@@ -127,6 +140,7 @@ class RetrainingTest {
     }
 
     /** The first change trains on cached word vectors, and the second on a cached first stage. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"first-stage.boilerplate.depth = 2", "second-stage.boilerplate.depth = 2"})
     void aPartlyCachedRunEqualsAnUncachedOne(String setting) throws IOException {

@@ -68,9 +68,11 @@ final class BuiltInStages {
 
     private NewsData data() throws IOException {
         if (data == null) {
-            NewsData read = NewsDataReader.read(files.dataFolder(), labels, Stage.DATA.select(settings));
+            NewsData read = cache.timed(
+                    "texts and labels: read",
+                    () -> NewsDataReader.read(files.dataFolder(), labels, Stage.DATA.select(settings)));
             files.requireUnchanged();
-            progress.accept("read " + read.labelled().size() + " paragraphs of articles and "
+            progress.accept("training on " + read.labelled().size() + " paragraphs of articles and "
                     + read.pages().size() + " lines of pages");
             data = read;
         }

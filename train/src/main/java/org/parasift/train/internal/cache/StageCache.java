@@ -21,7 +21,7 @@ public final class StageCache {
     private final Optional<Path> folder;
     private final Consumer<String> progress;
 
-    /** The time of all finished stages, so that a stage does not count the time of those that it starts. */
+    /** The time of all finished steps, so that a stage does not count the time of those that it starts. */
     private long finishedNanos;
 
     /** Computes a stage's result. */
@@ -58,7 +58,7 @@ public final class StageCache {
     public <T> T get(String stage, Map<String, String> inputs, Codec<T> codec, Computation<T> computation)
             throws IOException {
         if (folder.isEmpty()) {
-            return compute(stage, computation);
+            return timed(stage + ": computed", computation);
         }
         SortedMap<String, String> key = new TreeMap<>(inputs);
         key.put("code", CodeVersion.current());
@@ -68,7 +68,7 @@ public final class StageCache {
             progress.accept(stage + ": cached");
             return stored.get();
         }
-        T result = compute(stage, computation);
+        T result = timed(stage + ": computed", computation);
         write(entry, codec, result);
         return result;
     }
@@ -88,12 +88,13 @@ public final class StageCache {
         }
     }
 
-    private <T> T compute(String stage, Computation<T> computation) throws IOException {
+    /** Runs a step without caching it, and reports its time, which does not count for the stage that needs it. */
+    public <T> T timed(String message, Computation<T> computation) throws IOException {
         long start = System.nanoTime() - finishedNanos;
         T result = computation.run();
         long nanos = System.nanoTime() - finishedNanos - start;
         finishedNanos += nanos;
-        progress.accept(stage + ": computed in " + nanos / NANOS_PER_SECOND + " s");
+        progress.accept(message + " in " + nanos / NANOS_PER_SECOND + " s");
         return result;
     }
 

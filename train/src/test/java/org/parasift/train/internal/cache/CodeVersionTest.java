@@ -32,6 +32,7 @@ class CodeVersionTest {
         "org/jsoup/parser/Parser.class, true",
         "org/parasift/cli/Main.class, false",
         "org/parasift/classify/news.psm, false",
+        "org/parasift/classify/markup.psm, false",
         "org/parasift/train/internal/settings/built-in.properties, false"
     })
     void onlyTrainingCodeChangesTheVersion(String file, boolean changes) throws IOException {
