@@ -20,6 +20,7 @@ import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.DetailedRecords;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine.Mixin;
@@ -92,6 +93,10 @@ abstract class ArticleCommand extends BaseCommand {
                 Stream.concat(keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
         return input.text() + " " + ModelOption.fingerprint(classifier.model()) + pages.text()
                 + (hasPhrases() ? " " + rules.toList() : "") + rescue.text();
+    }
+
+    final DetailedRecords detailedRecords() {
+        return new DetailedRecords(classifier.model().policy().dropLabel());
     }
 
     final boolean hasPhrases() {

@@ -48,20 +48,28 @@ public final class ClassifyCommand extends ArticleCommand {
             description = "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @.")
     private boolean csvSafe;
 
+    @Option(
+            names = "--details",
+            description = "Add a reason and the probabilities of all labels to each paragraph of JSON output.")
+    private boolean details;
+
     private final SplitRows splitRows = new SplitRows();
 
     @Override
     protected void run() throws IOException {
         check(!resume || output.toFile(), "--resume needs -o FILE");
         to = output.format(to, List.of(PredictionFormat.JSONL, PredictionFormat.JSON, PredictionFormat.TSV));
-        input.emptyRows = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
+        boolean json = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
+        input.emptyRows = json;
+        check(!details || json, "--details requires --to jsonl or --to json");
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
             classifyMultiLabel(multiLabel.get());
             return;
         }
         load();
-        write(List.of(), () -> "classify " + to + (csvSafe ? " safe " : " ") + settings(), this::classify);
+        String flags = (details ? " details" : "") + (csvSafe ? " safe" : "");
+        write(List.of(), () -> "classify " + to + flags + " " + settings(), this::classify);
     }
 
     private void classify(@Nullable OutputFiles files) throws IOException {
@@ -130,6 +138,6 @@ public final class ClassifyCommand extends ArticleCommand {
         }
         CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
-        return records.of(text, result);
+        return details ? detailedRecords().predictions(text, result) : records.of(text, result);
     }
 }

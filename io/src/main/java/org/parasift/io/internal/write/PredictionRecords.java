@@ -87,25 +87,35 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     }
 
     private static String json(Document.Text document, CleanedArticle result) {
+        List<JsonWriter> paragraphs = new ArrayList<>();
+        for (Verdict verdict : result.verdicts()) {
+            String reason = result.rule(verdict.paragraph().index()).orElse("");
+            paragraphs.add(paragraph(document, verdict, reason));
+        }
+        JsonWriter ours = start(document).put("paragraphs", paragraphs);
+        return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
+    }
+
+    /** Starts the JSON result for a record, with the layout of a text file. */
+    static JsonWriter start(Document.Text document) {
         JsonWriter ours = JsonRecords.ok(document);
         if (document.origin().format() == Format.TEXT) {
             ours.put("layout", Layout.of(document.article()).field());
         }
-        List<JsonWriter> paragraphs = new ArrayList<>();
-        for (Verdict verdict : result.verdicts()) {
-            JsonWriter paragraph = new JsonWriter()
-                    .put("index", verdict.paragraph().index())
-                    .put("start", verdict.paragraph().start())
-                    .put("end", verdict.paragraph().end())
-                    .put("label", verdict.label())
-                    .putJson("probability", Decimals.probability(verdict.probability()))
-                    .put("decision", verdict.decision().toString());
-            String reason = result.rule(verdict.paragraph().index()).orElse("");
-            paragraphs.add((reason.isEmpty() ? paragraph : paragraph.put("reason", reason))
-                    .put("text", document.article().text(verdict.paragraph())));
-        }
-        return JsonRecords.done(
-                document, Optional.empty(), JsonRecords.withArticleResult(ours.put("paragraphs", paragraphs), result));
+        return ours;
+    }
+
+    /** Formats the prediction for a paragraph as JSON, omitting an empty reason. */
+    static JsonWriter paragraph(Document.Text document, Verdict verdict, String reason) {
+        JsonWriter paragraph = new JsonWriter()
+                .put("index", verdict.paragraph().index())
+                .put("start", verdict.paragraph().start())
+                .put("end", verdict.paragraph().end())
+                .put("label", verdict.label())
+                .putJson("probability", Decimals.probability(verdict.probability()))
+                .put("decision", verdict.decision().toString());
+        return (reason.isEmpty() ? paragraph : paragraph.put("reason", reason))
+                .put("text", document.article().text(verdict.paragraph()));
     }
 
     private String aligned(Document.Text document, CleanedArticle result) {

@@ -1,0 +1,94 @@
+package org.parasift.io.internal.write;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Probabilities;
+import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.Verdict;
+import org.parasift.io.document.Document;
+import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.JsonWriter;
+
+/**
+ * Formats JSON records with the reason for each decision. Reasons are cheapest on the thread that has just cleaned the
+ * article. Immutable.
+ *
+ * <p>If the article's text differs from the record's text field, as for HTML, the result has it as {@code extracted}.
+ * Offsets then refer to that text.
+ *
+ * @param dropLabel the label of the paragraphs that the model removes
+ */
+public record DetailedRecords(String dropLabel) {
+    /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
+    public String predictions(Document.Text document, CleanedArticle result) {
+        Map<Integer, String> removalReasons = result.removed().stream()
+                .collect(Collectors.toMap(span -> span.verdict().paragraph().index(), RemovedSpan::reason));
+        List<JsonWriter> paragraphs = new ArrayList<>();
+        for (Verdict verdict : result.verdicts()) {
+            int index = verdict.paragraph().index();
+            String reason =
+                    removalReasons.getOrDefault(index, result.rule(index).orElse(reasonToKeep(verdict)));
+            paragraphs.add(PredictionRecords.paragraph(document, verdict, reason)
+                    .putJson("probabilities", object(verdict.probabilities())));
+        }
+        return JsonRecords.done(
+                document, Optional.empty(), start(document, result).put("paragraphs", paragraphs));
+    }
+
+    /** Formats a cleaned article with the offsets of each removed span and the reason for its removal. */
+    public String cleaned(Document.Text document, CleanedArticle result) {
+        List<JsonWriter> spans = result.removed().stream()
+                .map(span -> new JsonWriter()
+                        .put("start", span.start())
+                        .put("end", span.end())
+                        .put("reason", span.reason()))
+                .toList();
+        JsonWriter ours = start(document, result).put("removed", spans.size()).put("spans", spans);
+        return JsonRecords.done(document, Optional.of(result.text()), ours);
+    }
+
+    private static JsonWriter start(Document.Text document, CleanedArticle result) {
+        JsonWriter ours = JsonRecords.withArticleResult(PredictionRecords.start(document), result);
+        String text = document.article().text();
+        return hasField(document, text) ? ours : ours.put("extracted", text);
+    }
+
+    private static boolean hasField(Document.Text document, String text) {
+        Document.Origin origin = document.origin();
+        if (origin.rows().size() == 1) {
+            int column = origin.rows().get(0).header().text();
+            return column >= 0 && origin.rows().get(0).cell(column).equals(text);
+        }
+        return origin.json().filter(json -> json.text().equals(text)).isPresent();
+    }
+
+    private String reasonToKeep(Verdict verdict) {
+        if (!verdict.probabilities().labels().contains(dropLabel)) {
+            return "most probable label";
+        }
+        return switch (verdict.decision()) {
+            case KEEP -> "unlikely to be boilerplate";
+            case REVIEW -> reasonToReview(verdict);
+            case DROP -> "too little of the article would remain";
+        };
+    }
+
+    private static String reasonToReview(Verdict verdict) {
+        return switch (verdict.basis()) {
+            case SUBJECT -> "article may be off-topic";
+            case UNKNOWN_LANGUAGE -> "unknown language";
+            case UNKNOWN_WORDS -> "no known words";
+            default -> "may be boilerplate";
+        };
+    }
+
+    private static String object(Probabilities probabilities) {
+        return probabilities.labels().stream()
+                .map(label -> JsonObject.quote(label) + ": " + Decimals.probability(probabilities.of(label)))
+                .collect(Collectors.joining(", ", "{", "}"));
+    }
+}
