@@ -116,9 +116,11 @@ public final class CleanCommand extends ArticleCommand {
     @Mixin
     private final ReportOption report = new ReportOption();
 
-    /** Lets the Python package clean and classify in one process: a record with this field true gets predictions. */
-    @Option(names = "--classify-field", hidden = true)
-    private @Nullable String classifyField;
+    /** Lets the Python package use one process for all its calls: this field holds a record's {@link ClientRequest}. */
+    @Option(
+            names = {"--request-field", "--classify-field"},
+            hidden = true)
+    private @Nullable String requestField;
 
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
@@ -126,6 +128,10 @@ public final class CleanCommand extends ArticleCommand {
     private record Cleaned(
             @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {
         static final Cleaned SKIPPED = new Cleaned(null, null, () -> new Entry("", ""));
+
+        static Cleaned formatted(CleanedArticle result, String line) {
+            return new Cleaned(result, null, () -> new Entry(line, ""));
+        }
     }
 
     private final CleaningReport summary = new CleaningReport();
@@ -184,7 +190,7 @@ public final class CleanCommand extends ArticleCommand {
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
                             + ", so it can remove nothing (its labels: " + String.join(", ", read.labels())
                             + "); use predict or classify to write the labels, or --drop to remove phrases";
-            if (classifyField == null) {
+            if (requestField == null) {
                 throw new NoModelException(cannotClean);
             }
         }
@@ -339,16 +345,22 @@ public final class CleanCommand extends ArticleCommand {
 
     /** Runs on a worker thread and does everything that does not depend on the order of records. */
     private Cleaned clean(CleanedRecords records, Document document, String file) {
-        if (!(document instanceof Document.Text text)) {
+        if (!(document instanceof Document.Text sent)) {
             return new Cleaned(null, null, () -> records.of((Document.Failed) document));
         }
+        ClientRequest request = requestField == null ? ClientRequest.CLEAN : ClientRequest.in(sent, requestField);
+        Document.Text text = request.article(sent, input);
         CleanedArticle result = text.clean(cleaner);
-        if (wantsPredictions(text)) {
-            Entry predictions = new Entry(PREDICTIONS.of(text, result), "");
-            return new Cleaned(result, null, () -> predictions);
+        if (request.classify()) {
+            return Cleaned.formatted(
+                    result,
+                    request.details() ? detailedRecords().predictions(text, result) : PREDICTIONS.of(text, result));
         }
         if (!cannotClean.isEmpty()) {
             return new Cleaned(null, null, () -> records.of(new Document.Failed(text.id(), cannotClean)));
+        }
+        if (request.details()) {
+            return Cleaned.formatted(result, detailedRecords().cleaned(text, result));
         }
         if (removed != null) {
             result.removed(); // computes the reasons while this thread still holds the article's features
@@ -380,15 +392,6 @@ public final class CleanCommand extends ArticleCommand {
             summary.add(Objects.requireNonNullElseGet(
                     cleaned.reported(), () -> ReportedArticle.of(text, cleaner, text.clean(cleaner))));
         }
-    }
-
-    private boolean wantsPredictions(Document.Text text) {
-        return classifyField != null
-                && text.origin()
-                        .json()
-                        .filter(json -> json.line().contains('"' + classifyField + '"')) // avoids parsing again
-                        .filter(json -> json.tree().path(classifyField).asBoolean())
-                        .isPresent();
     }
 
     /** Describes the file that writing a record to the output folder would destroy, if any. */

@@ -1,0 +1,73 @@
+package org.parasift.cli.command.cleaning;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.ReadOptions;
+import org.parasift.io.internal.markup.MarkupSource;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.JsonObject;
+
+/**
+ * What the Python package asks {@code clean} to do with one JSON record.
+ *
+ * <pre>
+ * {"text": "PHA+SGk=", "request": {"classify": true, "details": true, "page": true}}
+ * </pre>
+ *
+ * @param classify whether to write predictions instead of the cleaned text; {@code "request": true} means only this
+ * @param details whether to add reasons
+ * @param page whether the text is a web page in Base64. The reader leaves it alone, so it is parsed once, on a worker
+ *     thread.
+ * @param utf8 whether the page is in UTF-8, whatever it declares; otherwise its charset is detected as for a file
+ */
+record ClientRequest(boolean classify, boolean details, boolean page, boolean utf8) {
+    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false);
+
+    /** Reads the request in a field of a record. A record without one is cleaned. */
+    static ClientRequest in(Document.Text record, String field) {
+        return record.origin()
+                .json()
+                .filter(json -> json.line().contains('"' + field + '"')) // avoids parsing again
+                .map(json -> of(json.metadata().path(field)))
+                .orElse(CLEAN);
+    }
+
+    private static ClientRequest of(JsonNode request) {
+        return new ClientRequest(
+                request.asBoolean() || request.path("classify").asBoolean(),
+                request.path("details").asBoolean(),
+                request.path("page").asBoolean(),
+                request.path("utf8").asBoolean());
+    }
+
+    /** Returns the article that a record holds. A page without text gives an article without paragraphs. */
+    Document.Text article(Document.Text record, InputOptions input) {
+        if (!page) {
+            return record;
+        }
+        byte[] bytes = pageBytes(record);
+        String html = utf8
+                ? new String(bytes, StandardCharsets.UTF_8)
+                : MarkupSource.decode(bytes, Optional.empty()).text();
+        ReadOptions options = input.readOptions();
+        String id = record.id();
+        Document parsed = Document.ofPage(id, html, options.whole() || options.wholeRecords(), id, record.origin());
+        return parsed instanceof Document.Text text
+                ? text
+                : new Document.Text(id, ParagraphSplitter.split(id, ""), record.origin());
+    }
+
+    private static byte[] pageBytes(Document.Text record) {
+        try {
+            return Base64.getDecoder()
+                    .decode(record.origin().json().map(JsonObject::text).orElse(""));
+        } catch (IllegalArgumentException e) {
+            throw new InputException(record.id(), 0, String.valueOf(e.getMessage()), "a page in Base64");
+        }
+    }
+}
