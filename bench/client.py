@@ -19,7 +19,7 @@ with open(sys.argv[1], "rb") as file:
 texts, titles = [record["text"] for record in records], [record.get("title") for record in records]
 launcher = str(Path(__file__).resolve().parents[1] / "parasift")
 
-command_line, batch, calls = [], [], []
+command_line, batch, batch_without_spans, calls = [], [], [], []
 with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
     for text, title in zip(texts, titles, strict=True):
         print(json.dumps({"text": text, "title": title}), file=articles, flush=True)
@@ -28,7 +28,11 @@ with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
         command = [launcher, "clean", articles.name, "--to=jsonl"]
         subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, check=True)
         command_line.append(time.perf_counter() - start)
-        with parasift.Cleaner() as cleaner:
+        with parasift.Cleaner(any_topic=False) as cleaner:
+            start = time.perf_counter()
+            list(cleaner.clean_many(texts, titles=titles, spans=False))
+            batch_without_spans.append(time.perf_counter() - start)
+        with parasift.Cleaner(any_topic=False) as cleaner:
             start = time.perf_counter()
             list(cleaner.clean_many(texts, titles=titles))
             batch.append(time.perf_counter() - start)
@@ -37,6 +41,9 @@ with tempfile.NamedTemporaryFile("w", suffix=".jsonl") as articles:
                 cleaner.clean(text, title=title)
                 calls.append(1000 * (time.perf_counter() - start))
 
-ours, theirs = statistics.median(batch), statistics.median(command_line)
-print(f"batch {ours:.1f} s, command line {theirs:.1f} s, including start-up: {theirs / ours:.0%} of its throughput")
+theirs = statistics.median(command_line)
+print(f"command line {theirs:.1f} s, including start-up")
+for name, times in ("batch", batch), ("batch without spans", batch_without_spans):
+    ours = statistics.median(times)
+    print(f"{name} {ours:.1f} s: {theirs / ours:.0%} of its throughput")
 print(f"warm call: median {statistics.median(calls):.1f} ms, mean {statistics.mean(calls):.1f} ms")

@@ -1,22 +1,31 @@
-"""Adds the program's jar to the package."""
+"""Adds the program's jar and its licence texts to the package."""
 
 import os
+import re
 import shutil
 import subprocess
+import zipfile
 from pathlib import Path
 from typing import Any
 
-from hatchling.builders.hooks.plugin.interface import BuildHookInterface
+from hatchling.metadata.plugin.interface import MetadataHookInterface
+
+LICENCE_ENTRY = re.compile(r"META-INF/.*(LICEN[CS]E|NOTICE|third-party)[^/]*")
 
 
-class JarHook(BuildHookInterface):  # type: ignore[type-arg]
-    """Builds the jar with Maven, unless PARASIFT_JAR names one or a source distribution has it."""
+class JarHook(MetadataHookInterface):
+    """Builds the jar with Maven, unless PARASIFT_JAR names one or a source distribution has it.
 
-    def initialize(self, version: str, build_data: dict[str, Any]) -> None:
-        packaged = Path(self.root, "src/parasift/parasift.jar")
-        if not Path(self.root, "PKG-INFO").is_file():
-            jar = os.environ.get("PARASIFT_JAR") or build_jar(Path(self.root).parent)
-            shutil.copyfile(jar, packaged)
+    It is a metadata hook because the licence files are listed before any build hook runs.
+    """
+
+    def update(self, metadata: dict[str, Any]) -> None:
+        root = Path(self.root)
+        packaged = root / "src/parasift/parasift.jar"
+        if not (root / "PKG-INFO").is_file():
+            shutil.copyfile(os.environ.get("PARASIFT_JAR") or build_jar(root.parent), packaged)
+        files = extract_licences(packaged, root / "licences")
+        metadata["license-files"] = [file.relative_to(root).as_posix() for file in files]
 
 
 def build_jar(project: Path) -> Path:
@@ -29,3 +38,15 @@ def build_jar(project: Path) -> Path:
     goals = ["-B", "-ntp", "-q", "-pl", "cli", "-am", "package", "-Dmaven.test.skip=true"]
     subprocess.run([maven, *goals], cwd=project, stdin=subprocess.DEVNULL, check=True)
     return project / "cli/target/parasift.jar"
+
+
+def extract_licences(jar: Path, folder: Path) -> list[Path]:
+    """Copies the licence texts of Parasift and of the libraries in the jar to a folder."""
+    folder.mkdir(exist_ok=True)
+    files = []
+    with zipfile.ZipFile(jar) as archive:
+        for entry in filter(LICENCE_ENTRY.fullmatch, archive.namelist()):
+            file = folder / entry.removeprefix("META-INF/").replace("/", "-")
+            file.write_bytes(archive.read(entry))
+            files.append(file)
+    return files

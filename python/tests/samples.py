@@ -1,5 +1,7 @@
-"""Articles for the tests. Their events are fictional."""
+"""Articles and helpers for the tests. The events are fictional."""
 
+import subprocess
+from importlib import resources
 from pathlib import Path
 
 PROJECT = Path(__file__).parents[2]
@@ -21,6 +23,12 @@ BODY = (
     + "</article><footer><a href='/terms'>Terms of use</a></footer>"
 )
 PAGE = f"<!DOCTYPE html><html><head><title>Prisoners exchanged</title></head><body>{BODY}</body></html>"
+
+
+def command_line(*arguments, stdin=""):
+    jar = resources.files("parasift") / "parasift.jar"
+    command = ["java", "-jar", str(jar), *map(str, arguments)]
+    return subprocess.run(command, input=stdin, capture_output=True, check=True, encoding="utf-8").stdout
 
 
 def numbered(number):

@@ -2,20 +2,13 @@ import itertools
 import json
 import os
 import re
-import subprocess
-from importlib import metadata, resources
+from importlib import metadata
 
 import pandas
 import pytest
 
 import parasift
-from samples import BODY, FOOTBALL, PAGE, PROJECT, PROMO, SCRAPED, TALKS, lines, numbered
-
-
-def command_line(*arguments, stdin=""):
-    jar = resources.files("parasift") / "parasift.jar"
-    command = ["java", "-jar", str(jar), *map(str, arguments)]
-    return subprocess.run(command, input=stdin, capture_output=True, check=True, encoding="utf-8").stdout
+from samples import BODY, FOOTBALL, PAGE, PROJECT, PROMO, SCRAPED, TALKS, command_line, lines, numbered
 
 
 def test_clean_removes_boilerplate():
@@ -47,6 +40,38 @@ def test_clean_html_extracts_pages_and_fragments(html):
     result = parasift.clean_html(html)
     assert lines(result.text) == lines(TALKS)
     assert result.title == (None if html == BODY else "Prisoners exchanged")
+
+
+@pytest.mark.parametrize(
+    ("declaration", "encoding", "text"),
+    [
+        ('<meta charset="windows-1251">', "cp1251", "Переговоры в Стамбуле"),
+        ('<meta charset="shift_jis">', "shift_jis", "イスタンブールでの会談"),
+        ('<meta charset="iso-8859-1">', "utf-8", "Gespräche in der Türkei"),
+        ("", "cp1252", "Gespräche in der Türkei"),
+        ("", "utf-16", "Talks 😀"),
+        ("", "utf-8-sig", "Talks 😀"),
+    ],
+)
+def test_the_charset_of_a_page_is_detected(declaration, encoding, text):
+    page = f"<html><head>{declaration}<title>{text}</title></head><body><p>{text}</p></body></html>"
+    result = parasift.clean_html(page.encode(encoding))
+    assert (result.title, result.original.strip()) == (text, text)
+    assert parasift.clean_html(page) == result
+
+
+def test_a_page_gives_the_result_of_the_command_line(tmp_path):
+    file = tmp_path / "page.html"
+    file.write_bytes(PAGE.replace("Turkey", "Türkiye").encode("cp1252"))
+    expected = json.loads(command_line("clean", file, "--to=jsonl"))
+    result = parasift.clean_html(file.read_bytes())
+    assert "Türkiye" in result.text
+    assert (result.text, result.topic_probability) == (expected["text"], expected["parasift"]["topic_probability"])
+
+
+@pytest.mark.parametrize("html", [b"", "", None, " ", b"<html><script>load()</script>"])
+def test_a_page_without_text_has_its_own_outcome(html):
+    assert parasift.clean_html(html) == parasift.Cleaned("", outcome="no-text")
 
 
 def test_html_without_closing_tags_is_parsed():
@@ -175,7 +200,7 @@ def test_the_examples_of_the_guide_run(tmp_path, monkeypatch):
     os.mkdir("articles")
     articles.to_json("articles/part.jsonl", orient="records", lines=True)
     examples = re.findall("(?s)```python\n(.*?)```", (PROJECT / "docs/guides/python.md").read_text(encoding="utf-8"))
-    names = {"text": SCRAPED, "title": "Talks", "html": PAGE, "texts": [SCRAPED]}
+    names = {"text": SCRAPED, "title": "Talks", "html": PAGE.encode(), "texts": [SCRAPED]}
     exec("\n".join(examples), names)
     assert names["articles"]["clean"].map(lines).tolist() == [lines(TALKS), []]
     assert [len(pandas.read_json(next((tmp_path / to).iterdir()), lines=True)) for to in ("clean", "dropped")] == [1, 1]

@@ -1,10 +1,11 @@
 import json
 
+import pandas
 import pytest
 from datatrove.data import Document
 from datatrove.executor import LocalPipelineExecutor
 from datatrove.pipeline.readers import JsonlReader
-from datatrove.pipeline.writers import JsonlWriter
+from datatrove.pipeline.writers import JsonlWriter, ParquetWriter
 
 from parasift.datatrove import ParasiftFilter
 from samples import FOOTBALL, PAGE, PROMO, SCRAPED, TALKS, lines
@@ -45,3 +46,14 @@ def test_the_step_reads_pages_and_titles():
     war, sport = step.run(Document(PAGE, title, metadata={"headline": title}) for title in titles)
     assert lines(war.text) == lines(sport.text) == lines(TALKS)
     assert war.metadata["parasift_topic_probability"] > sport.metadata["parasift_topic_probability"]
+
+
+def test_parquet_output_can_start_with_an_unchecked_topic(tmp_path):
+    italian = (
+        "Il governo ha annunciato che i negoziati con la delegazione riprenderanno la prossima settimana a Roma, "
+        "dove sono attesi anche i ministri degli esteri che non hanno partecipato al primo incontro."
+    )
+    documents = ParasiftFilter(keep_other_languages=True).run([Document(italian, "it"), Document(TALKS, "en")])
+    list(ParquetWriter(str(tmp_path), batch_size=1).run(documents))
+    unchecked, checked = (row["parasift_topic_probability"] for row in pandas.read_parquet(tmp_path)["metadata"])
+    assert pandas.isna(unchecked) and checked > 0.5

@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 import threading
+import time
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
@@ -23,6 +24,11 @@ def cleaner():
 
 def popen(cleaner):
     return cleaner._process._jvm.popen
+
+
+def pause(process):
+    process.send_signal(signal.SIGSTOP)
+    os.waitpid(process.pid, os.WUNTRACED)
 
 
 def fake_java(home, monkeypatch, script):
@@ -111,7 +117,7 @@ def test_a_dead_process_is_reported_and_replaced(cleaner):
 def test_an_interrupted_batch_leaves_no_answers_behind(cleaner):
     cleaner.clean(TALKS)
     process = popen(cleaner)
-    process.send_signal(signal.SIGSTOP)  # so that the batch cannot finish first
+    pause(process)  # so that the batch cannot finish first
     interrupt = threading.Timer(0.5, signal.pthread_kill, [threading.get_ident(), signal.SIGINT])
     previous = signal.signal(signal.SIGINT, signal.default_int_handler)
     with pytest.raises(KeyboardInterrupt):
@@ -120,6 +126,51 @@ def test_an_interrupted_batch_leaves_no_answers_behind(cleaner):
     signal.signal(signal.SIGINT, previous)
     assert process.returncode == -signal.SIGKILL
     assert cleaner.clean(TALKS).text == TALKS
+
+
+def test_a_signal_handler_can_close_the_cleaner_during_a_call(cleaner):
+    cleaner.clean(TALKS)
+    process = popen(cleaner)
+    pause(process)  # so that the call cannot finish first
+    timer = threading.Timer(0.5, signal.pthread_kill, [threading.get_ident(), signal.SIGUSR1])
+    previous = signal.signal(signal.SIGUSR1, lambda number, frame: cleaner.close())
+    with pytest.raises(parasift.ProcessError, match="closed during the call"):
+        timer.start()
+        cleaner.clean(TALKS)
+    signal.signal(signal.SIGUSR1, previous)
+    assert process.returncode == -signal.SIGKILL
+    assert cleaner.clean(TALKS).text == TALKS
+
+
+@pytest.mark.parametrize("stuck", [False, True])
+def test_close_waits_for_the_call_of_another_thread_unless_it_is_stuck(cleaner, monkeypatch, stuck):
+    monkeypatch.setattr(parasift._process, "_CLOSE_TIMEOUT_SECONDS", 0.1 if stuck else 200)
+    cleaner.clean(TALKS)
+    process = popen(cleaner)
+    pause(process)
+    with ThreadPoolExecutor() as pool:
+        call = pool.submit(cleaner.clean, TALKS)
+        while not cleaner._process._lock.locked():
+            time.sleep(0.01)
+        if not stuck:
+            threading.Timer(0.2, process.send_signal, [signal.SIGCONT]).start()
+        cleaner.close()
+    if stuck:
+        assert isinstance(call.exception(), parasift.ProcessError)
+    else:
+        assert call.result().text == TALKS
+    assert process.returncode == -signal.SIGKILL
+
+
+def test_non_ascii_phrases_and_paths_are_not_passed_on_the_command_line(tmp_path, temporary_folder):
+    phrase = "#会谈 \"in\\n\" 'Türkiye'\\"
+    with parasift.Cleaner(drop=phrase, keep_articles_with="вратарь") as cleaner:
+        assert cleaner.clean(f"{TALKS}{phrase}").spans[0].reason == f"phrase: {phrase}"
+        assert cleaner.clean(FOOTBALL, title="Вратарь").text == FOOTBALL
+        assert all(argument.isascii() for argument in popen(cleaner).args[popen(cleaner).args.index("clean") :])
+        assert list(temporary_folder.iterdir()) == []
+    with pytest.raises(parasift.ProcessError, match=r"模型\.psm: no such model"):
+        parasift.clean(TALKS, model=tmp_path / "模型.psm")
 
 
 def test_records_larger_than_the_pipes_do_not_block():

@@ -1,6 +1,8 @@
 """Removes boilerplate from scraped news. Requires Java 17 or newer.
 
-    story = parasift.clean(text, title=title).text
+    story = parasift.clean(text, title=title, any_topic=True).text
+
+Without any_topic=True, an article that is not about geopolitics is emptied.
 
 The functions take the arguments of the Cleaner methods of the same name, and any Options.
 Calls with the same options share one Java process.
@@ -12,12 +14,11 @@ from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from ._cleaner import Cleaner, Errors, shared
-from ._errors import JavaNotFoundError, ParasiftError, ProcessError, RecordError
+from ._errors import JavaNotFoundError, OffTopicWarning, ParasiftError, ParasiftWarning, ProcessError, RecordError
 from ._options import Options
-from ._records import Cleaned, Paragraph
+from ._results import Cleaned, Paragraph, Span
 
 if TYPE_CHECKING:
-    import pandas
     from typing_extensions import Unpack
 
 __version__ = "0.4.0"
@@ -25,12 +26,16 @@ __all__ = [
     "Cleaned",
     "Cleaner",
     "JavaNotFoundError",
+    "OffTopicWarning",
     "Options",
     "Paragraph",
     "ParasiftError",
+    "ParasiftWarning",
     "ProcessError",
     "RecordError",
+    "Span",
     "classify",
+    "classify_many",
     "clean",
     "clean_column",
     "clean_html",
@@ -39,48 +44,82 @@ __all__ = [
 
 
 def clean(text: str, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]) -> Cleaned:
-    """Removes boilerplate from an article with one paragraph per line."""
+    """Removes boilerplate from an article with one paragraph per line.
+
+    By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
+    """
     return shared(options).clean(text, title=title, site=site)
 
 
-def clean_html(html: str, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]) -> Cleaned:
-    """Extracts the article from a web page, using its markup."""
+def clean_html(
+    html: str | bytes, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]
+) -> Cleaned:
+    """Extracts the article from a web page, using its markup. The charset of bytes is detected.
+
+    By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
+    """
     return shared(options).clean_html(html, title=title, site=site)
 
 
 def classify(
-    text: str,
+    text: str | bytes,
     *,
     title: str | None = None,
     site: str | None = None,
     html: bool = False,
     **options: Unpack[Options],
 ) -> list[Paragraph]:
-    """Returns a prediction for every paragraph."""
+    """Returns a prediction for every paragraph. With html=True, the text is a web page and can be bytes.
+
+    By default, an article that is not about geopolitics is all spam. Pass any_topic=True to ignore its topic.
+    """
     return shared(options).classify(text, title=title, site=site, html=html)
 
 
 def clean_many(
-    texts: Iterable[str | None],
+    texts: Iterable[str | bytes | None],
     *,
     titles: Iterable[str | None] | None = None,
     sites: Iterable[str | None] | None = None,
     html: bool = False,
     errors: Errors = "raise",
+    spans: bool = True,
     **options: Unpack[Options],
 ) -> Iterator[Cleaned]:
-    """Cleans any iterable lazily, in batches; see Cleaner.clean_many."""
-    return shared(options).clean_many(texts, titles=titles, sites=sites, html=html, errors=errors)
+    """Cleans any iterable lazily, in batches; see Cleaner.clean_many.
+
+    By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
+    """
+    return shared(options).clean_many(texts, titles=titles, sites=sites, html=html, errors=errors, spans=spans)
+
+
+def classify_many(
+    texts: Iterable[str | bytes | None],
+    *,
+    titles: Iterable[str | None] | None = None,
+    sites: Iterable[str | None] | None = None,
+    html: bool = False,
+    **options: Unpack[Options],
+) -> Iterator[list[Paragraph]]:
+    """Classifies any iterable lazily, in batches; see Cleaner.classify_many.
+
+    By default, an article that is not about geopolitics is all spam. Pass any_topic=True to ignore its topic.
+    """
+    return shared(options).classify_many(texts, titles=titles, sites=sites, html=html)
 
 
 def clean_column(
-    texts: pandas.Series[Any],
+    texts: Iterable[Any],
     *,
     titles: Iterable[str | None] | None = None,
     sites: Iterable[str | None] | None = None,
     html: bool = False,
     errors: Errors = "raise",
+    spans: bool = False,
     **options: Unpack[Options],
-) -> pandas.DataFrame:
-    """Cleans a pandas column and returns a frame with its index; see Cleaner.clean_column."""
-    return shared(options).clean_column(texts, titles=titles, sites=sites, html=html, errors=errors)
+) -> Any:
+    """Cleans a list or a pandas, polars, Arrow or Hugging Face column into a table; see Cleaner.clean_column.
+
+    By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
+    """
+    return shared(options).clean_column(texts, titles=titles, sites=sites, html=html, errors=errors, spans=spans)

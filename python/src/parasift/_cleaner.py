@@ -1,124 +1,151 @@
-"""The client."""
+"""The client that cleans and classifies articles."""
 
 from __future__ import annotations
 
-import dataclasses
+import threading
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, Literal
 
-from . import _process, _records
-from ._errors import RecordError
-from ._options import Options, arguments, model_times
-from ._records import Cleaned, Paragraph
+from . import _batches, _columns, _process, _records
+from ._errors import OffTopicWarning, RecordError, warn
+from ._options import Options, arguments, has_topic_option, model_times
+from ._records import Request
+from ._results import Cleaned, Paragraph
 
 if TYPE_CHECKING:
-    import pandas
     from typing_extensions import Self, Unpack
 
 Errors = Literal["raise", "keep"]
 
-_MAX_BATCH_ARTICLES = 256
-_MAX_BATCH_BYTES = 4 << 20
+# Acquired by the first warning and never released.
+_off_topic_warning = threading.Lock()
 
 
 class Cleaner:
     """Cleans and classifies articles in one Java process, which starts on first use.
 
+    By default, articles that are not about geopolitics are emptied. Pass any_topic=True to keep them.
+
     It is thread-safe and can be pickled. Each worker process starts its own Java process.
     """
 
+    _has_topic_option = False  # for pickles of version 0.3
+
     def __init__(self, **options: Unpack[Options]) -> None:
         self._process = _process.Process(arguments(options), model_times(options))
+        self._has_topic_option = has_topic_option(options)
 
     def clean(self, text: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
         """Removes boilerplate from an article with one paragraph per line.
 
+        An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         The title is evidence of the topic. The site, a name or URL, is for adapted models.
         """
-        return _records.cleaned(self._call(_records.request(text, title, site, html=False)))
+        return self._cleaned(text, self._call(Request().encode(text, title, site)))
 
-    def clean_html(self, html: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
-        """Extracts the article from a web page, using its markup."""
-        return _records.cleaned(self._call(_records.request(html, title, site, html=True)))
+    def clean_html(self, html: str | bytes, *, title: str | None = None, site: str | None = None) -> Cleaned:
+        """Extracts the article from a web page, using its markup. The charset of bytes is detected.
+
+        An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
+        """
+        return self._cleaned(html, self._call(Request(html=True).encode(html, title, site)))
 
     def classify(
-        self, text: str, *, title: str | None = None, site: str | None = None, html: bool = False
+        self, text: str | bytes, *, title: str | None = None, site: str | None = None, html: bool = False
     ) -> list[Paragraph]:
-        """Returns a prediction for every paragraph."""
-        return _records.paragraphs(self._call(_records.request(text, title, site, html, True)))
+        """Returns a prediction for every paragraph. With html=True, the text is a web page and can be bytes.
+
+        An article that is not about geopolitics is all spam, unless the cleaner has any_topic=True.
+        """
+        return _records.paragraphs(text, self._call(Request(html, classify=True).encode(text, title, site)))
 
     def clean_many(
         self,
-        texts: Iterable[str | None],
+        texts: Iterable[str | bytes | None],
         *,
         titles: Iterable[str | None] | None = None,
         sites: Iterable[str | None] | None = None,
         html: bool = False,
         errors: Errors = "raise",
+        spans: bool = True,
     ) -> Iterator[Cleaned]:
         """Yields one result per text, in order, reading at most 256 texts ahead.
 
+        An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         A missing text has the outcome "no-text". With errors="keep", an article that fails is
         returned unchanged with the outcome "error", instead of raising RecordError.
+        With spans=False, no time is spent on finding reasons, and the spans of every result are empty.
         """
         if errors not in ("raise", "keep"):
             raise ValueError(f"errors is {errors!r} (expected 'raise' or 'keep')")
-        for name, values in ("texts", texts), ("titles", titles), ("sites", sites):
-            if isinstance(values, str | bytes | dict) or hasattr(values, "columns"):
-                raise TypeError(f"{name} is a {type(values).__name__} (expected a list or column)")
-        rows = _extend(_extend(zip(texts), titles, "titles"), sites, "sites")
-        return self._clean_rows(rows, html, errors)
+        rows = _batches.rows(texts, titles=titles, sites=sites)
+        answers = _batches.answers(self._process, rows, Request(html, details=spans).encode)
+        if errors == "keep":
+            return (self._cleaned_or_kept(answer) for answer in answers)
+        return (answer.read_in_batch(self._cleaned) for answer in answers)
+
+    def classify_many(
+        self,
+        texts: Iterable[str | bytes | None],
+        *,
+        titles: Iterable[str | None] | None = None,
+        sites: Iterable[str | None] | None = None,
+        html: bool = False,
+    ) -> Iterator[list[Paragraph]]:
+        """Yields the predictions for each text, in order, reading at most 256 texts ahead.
+
+        An article that is not about geopolitics is all spam, unless the cleaner has any_topic=True.
+        A missing text has no paragraphs.
+        """
+        rows = _batches.rows(texts, titles=titles, sites=sites)
+        answers = _batches.answers(self._process, rows, Request(html, classify=True).encode)
+        return (answer.read_in_batch(_records.paragraphs) for answer in answers)
 
     def clean_column(
         self,
-        texts: pandas.Series[Any],
+        texts: Iterable[Any],
         *,
         titles: Iterable[str | None] | None = None,
         sites: Iterable[str | None] | None = None,
         html: bool = False,
         errors: Errors = "raise",
-    ) -> pandas.DataFrame:
-        """Returns a frame with the index of the texts and a column per attribute of Cleaned.
+        spans: bool = False,
+    ) -> Any:
+        """Cleans a column and returns a table with a column per attribute of Cleaned; spans only on request.
 
-        Missing texts stay missing. Titles and sites that are Series are aligned by index.
+        An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
+
+        The table is a pandas or polars DataFrame, an Arrow Table or a Hugging Face Dataset, according to
+        the library of the texts. For a list, it is a dict of lists. Missing texts stay missing. With pandas,
+        the frame has the index of the texts, and titles and sites that are Series are aligned by index.
         """
-        import pandas
-
-        def aligned(values: Iterable[str | None] | None) -> Iterable[str | None] | None:
-            return values.reindex(texts.index) if isinstance(values, pandas.Series) else values
-
-        results = self.clean_many(texts, titles=aligned(titles), sites=aligned(sites), html=html, errors=errors)
-        names = [field.name for field in dataclasses.fields(Cleaned)]
-        frame = pandas.DataFrame(map(vars, results), index=texts.index, columns=names)
-        frame["text"] = frame["text"].mask(texts.isna().to_numpy())
-        return frame.astype({"removed": int, "topic_probability": float})
+        inputs = list(_columns.values(texts, "texts"))
+        titles, sites = _columns.aligned(titles, texts), _columns.aligned(sites, texts)
+        results = self.clean_many(inputs, titles=titles, sites=sites, html=html, errors=errors, spans=spans)
+        return _columns.table_like(texts, _columns.of_results(inputs, results, spans))
 
     def close(self) -> None:
-        """Ends the process, as garbage collection and exit do. A later call starts a new one."""
+        """Ends the process, as garbage collection and exit do. A later call starts a new one.
+
+        A call in another thread gets five seconds to finish, and one that a signal handler has
+        interrupted gets none. It then raises ProcessError.
+        """
         self._process.close()
 
     def _call(self, request: bytes) -> bytes:
         return self._process.exchange([request])[0]
 
-    def _clean_rows(self, rows: Iterator[tuple[Any, ...]], html: bool, errors: Errors) -> Iterator[Cleaned]:
-        for position, (text, answer) in enumerate(self._answers(rows, html)):
-            try:
-                if isinstance(answer, RecordError):
-                    raise answer
-                result = _records.cleaned(answer)
-            except RecordError as error:
-                if errors == "raise":
-                    raise RecordError(f"article at position {position}: {error}") from None
-                result = Cleaned(text, outcome="error", error=str(error))
-            yield result
+    def _cleaned(self, text: object, answer: bytes) -> Cleaned:
+        result = _records.cleaned(text, answer)
+        if result.topic == "off-topic" and result.outcome == "emptied" and not self._has_topic_option:
+            _warn_off_topic()
+        return result
 
-    def _answers(self, rows: Iterator[tuple[Any, ...]], html: bool) -> Iterator[tuple[Any, bytes | RecordError]]:
-        """Pairs each text with its answer. The caller's iterator never runs during an exchange."""
-        while batch := _next_batch(rows, html):
-            valid = [request for _, request in batch if isinstance(request, bytes)]
-            answers = iter(self._process.exchange(valid))
-            for text, request in batch:
-                yield text, next(answers) if isinstance(request, bytes) else request
+    def _cleaned_or_kept(self, answer: _batches.Answer) -> Cleaned:
+        try:
+            return answer.read(self._cleaned)
+        except RecordError as error:
+            return Cleaned(answer.text, outcome="error", error=str(error))
 
     def __enter__(self) -> Self:
         return self
@@ -131,31 +158,14 @@ def shared(options: Options) -> Cleaner:
     """Returns a cleaner that shares its process with other calls with these options."""
     cleaner = Cleaner.__new__(Cleaner)
     cleaner._process = _process.shared(arguments(options), model_times(options))
+    cleaner._has_topic_option = has_topic_option(options)
     return cleaner
 
 
-def _extend(rows: Iterator[tuple[Any, ...]], column: Iterable[object] | None, name: str) -> Iterator[tuple[Any, ...]]:
-    """Appends a column to the rows, which must have the same length."""
-    values, end = iter(() if column is None else column), object()
-    for row in rows:
-        value = None if column is None else next(values, end)
-        if value is end:
-            raise ValueError(f"there are fewer {name} than texts")
-        yield (*row, value)
-    if next(values, end) is not end:
-        raise ValueError(f"there are more {name} than texts")
-
-
-def _next_batch(rows: Iterator[tuple[Any, ...]], html: bool) -> list[tuple[Any, bytes | RecordError]]:
-    batch: list[tuple[Any, bytes | RecordError]] = []
-    size = 0
-    for text, title, site in rows:
-        try:
-            request = _records.request(text, title, site, html)
-            size += len(request)
-            batch.append((text, request))
-        except RecordError as error:
-            batch.append((text, error))
-        if len(batch) == _MAX_BATCH_ARTICLES or size >= _MAX_BATCH_BYTES:
-            break
-    return batch
+def _warn_off_topic() -> None:
+    if _off_topic_warning.acquire(blocking=False):
+        warn(
+            "an article was emptied because it is not about the model's topic, which is geopolitics by default. "
+            "Pass any_topic=True to keep articles on any topic, or any_topic=False to filter without this warning.",
+            OffTopicWarning,
+        )

@@ -1,4 +1,7 @@
-"""The exceptions of the package."""
+"""The exceptions and warnings of the package."""
+
+import inspect
+import warnings
 
 
 class ParasiftError(Exception):
@@ -10,8 +13,24 @@ class JavaNotFoundError(ParasiftError):
 
 
 class ProcessError(ParasiftError):
-    """The Java process rejected its options or model, or died. The next call starts a new one."""
+    """The Java process rejected its options, data or model, or died. The next call starts a new one."""
 
 
 class RecordError(ParasiftError, ValueError):
     """One article could not be processed. The process remains usable."""
+
+
+class ParasiftWarning(UserWarning):
+    """The base class of all Parasift warnings."""
+
+
+class OffTopicWarning(ParasiftWarning):
+    """The topic filter emptied an article, and the caller passed no topic option."""
+
+
+def warn(message: str, category: type[ParasiftWarning] = ParasiftWarning) -> None:
+    """Issues a warning that points to the code that called this package."""
+    level, frame = 1, inspect.currentframe()
+    while frame is not None and frame.f_globals.get("__package__") == __package__:
+        level, frame = level + 1, frame.f_back
+    warnings.warn(message, category, stacklevel=level)

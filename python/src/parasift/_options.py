@@ -4,11 +4,19 @@ import os
 from collections.abc import Iterable
 from typing import TypedDict
 
-from ._records import CLASSIFY_FIELD
+from ._records import REQUEST_FIELD
 
 
 class Options(TypedDict, total=False):
-    """The options of ``parasift clean``, with underscores for hyphens. None means the default."""
+    """The options of ``parasift clean``, with underscores for hyphens. None means the default.
+
+    By default, articles that are not about geopolitics are emptied. The topic options change that:
+
+    Attributes:
+        any_topic: Whether to keep articles on any topic, and remove only their boilerplate.
+        topic_threshold: The topic probability below which an article is emptied.
+        keep_articles_with: Phrases that exempt an article from the topic filter.
+    """
 
     model: str | os.PathLike[str] | None
     markup_model: str | os.PathLike[str] | None
@@ -27,11 +35,12 @@ class Options(TypedDict, total=False):
 
 _FILES = ("model", "markup_model")
 _SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only")
+_TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 
 def arguments(options: Options) -> tuple[str, ...]:
     """Returns the arguments. The Java process validates their values."""
-    words = ["clean", "-", "--from=jsonl", "--to=jsonl", f"--classify-field={CLASSIFY_FIELD}"]
+    words = ["clean", "-", "--from=jsonl", "--to=jsonl", f"--request-field={REQUEST_FIELD}"]
     for name, value in sorted(options.items()):
         if name not in Options.__annotations__:
             known = ", ".join(Options.__annotations__)
@@ -49,6 +58,11 @@ def arguments(options: Options) -> tuple[str, ...]:
         else:
             words.append(f"{flag}={value}")
     return tuple(words)
+
+
+def has_topic_option(options: Options) -> bool:
+    """Tests whether the caller has configured the topic filter, even if only with any_topic=False."""
+    return any(options.get(name) is not None for name in _TOPIC_OPTIONS)
 
 
 def model_times(options: Options) -> tuple[float, ...]:

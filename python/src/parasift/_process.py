@@ -1,10 +1,9 @@
-"""Runs the jar and exchanges lines of JSON with it."""
+"""Keeps the jar running and exchanges lines of JSON with it."""
 
 import contextlib
 import functools
 import io
 import os
-import re
 import shutil
 import subprocess
 import tempfile
@@ -14,54 +13,81 @@ from collections.abc import Sequence
 from pathlib import Path
 from typing import cast
 
-from ._errors import JavaNotFoundError, ParasiftError, ProcessError
+from . import _java
+from ._errors import ParasiftError, ProcessError
 
-_JAR = Path(__file__).with_name("parasift.jar")
-_INSTALL_JAVA = "install Java 17 or newer, or set JAVA_HOME"
 _MAX_LOG_BYTES = 4000
-# As in the launcher: less inlining halves the time spent in the JIT compiler.
-_JIT_OPTIONS = (
-    "-XX:+IgnoreUnrecognizedVMOptions",
-    "-XX:FreqInlineSize=60",
-    "-XX:MaxInlineLevel=6",
-    "-XX:InlineSmallCode=1000",
-)
+_CLOSE_TIMEOUT_SECONDS = 5.0
 
 
 class Process:
     """A Java process that starts on first use and restarts after a failure or a fork.
 
     No request is pending between two exchanges, so threads and generators can share it.
+
+    Args:
+        arguments: The command and its options.
+        model_times: The modification times of the model files that the options name.
+        model: The contents of a model file, to pass as ``--model``.
     """
 
-    def __init__(self, arguments: tuple[str, ...], model_times: tuple[float, ...]) -> None:
+    def __init__(self, arguments: tuple[str, ...], model_times: tuple[float, ...] = (), model: bytes = b"") -> None:
         self._arguments = arguments
         self._model_times = model_times
+        self._model = model
         self._lock = threading.Lock()
+        self._calling_thread: int | None = None
         self._jvm: _Jvm | None = None
         with _fork_lock:
             _processes.add(self)
 
     def exchange(self, requests: Sequence[bytes]) -> list[bytes]:
         """Sends lines and returns one answer for each."""
+        if not requests:
+            return []
         with self._lock:
             try:
-                if self._jvm is None:
-                    with _fork_lock:
-                        self._jvm = _Jvm(self._arguments)
-                return self._jvm.exchange(requests)
+                self._calling_thread = threading.get_ident()
+                return self._running_jvm().exchange(requests)
             except BaseException:
                 # After a KeyboardInterrupt, unread answers would go to the next caller.
                 self._stop()
                 raise
+            finally:
+                self._calling_thread = None
 
     def close(self) -> None:
-        with self._lock:
+        """Ends the process. An exchange that does not finish in time fails, and then releases the process."""
+        # A signal handler runs inside the exchange that it interrupts, so it cannot wait for it.
+        in_signal_handler = self._calling_thread == threading.get_ident()
+        if self.close_when_idle(timeout=0 if in_signal_handler else _CLOSE_TIMEOUT_SECONDS):
+            return
+        if (jvm := self._jvm) is not None:
+            jvm.kill()
+
+    def close_when_idle(self, timeout: float) -> bool:
+        """Ends the process and returns True, unless an exchange is still in progress after the timeout."""
+        if not self._lock.acquire(timeout=timeout):
+            return False
+        try:
             self._stop()
+        finally:
+            self._lock.release()
+        return True
 
     def __reduce__(self) -> tuple[object, ...]:
+        if self._model:
+            return Process, (self._arguments, self._model_times, self._model)
         # A pool unpickles its function for every task, which must not start a JVM each time.
         return shared, (self._arguments, self._model_times)
+
+    def _running_jvm(self) -> "_Jvm":
+        if self._jvm is not None and self._jvm.killed:
+            self._stop()
+        if self._jvm is None:
+            with _fork_lock:
+                self._jvm = _Jvm(self._arguments, self._model)
+        return self._jvm
 
     def _stop(self) -> None:
         jvm, self._jvm = self._jvm, None
@@ -71,8 +97,9 @@ class Process:
     def reset_after_fork(self) -> None:
         """Leaves the running process to the parent. Another of its threads may hold the lock."""
         self._lock = threading.Lock()
+        self._calling_thread = None
         if self._jvm is not None:
-            self._jvm.popen.returncode = 0  # prevents the kill, so only our pipe ends are closed
+            self._jvm.disown()
         self._stop()
 
 
@@ -86,9 +113,13 @@ _recent = functools.lru_cache(maxsize=3)(Process)
 
 
 class _Jvm:
-    def __init__(self, arguments: Sequence[str]) -> None:
-        command = [_find_java(), *_java_options(), "-jar", str(_JAR), *arguments]
+    def __init__(self, arguments: Sequence[str], model: bytes) -> None:
+        self.killed = False
+        # These files are deleted at the first answer, because pool workers exit without cleaning up.
+        self._startup_files = contextlib.ExitStack()
         with contextlib.ExitStack() as resources:
+            resources.enter_context(self._startup_files)
+            command = _java.command(self._write_startup_files(arguments, model))
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))
             try:
@@ -98,7 +129,7 @@ class _Jvm:
                     stdin=subprocess.PIPE,
                     stdout=subprocess.PIPE,
                     stderr=self._log,
-                    env={**os.environ, "LC_ALL": "C.UTF-8"},  # for non-ASCII paths and phrases
+                    env=_java.environment(),
                     start_new_session=True,  # Ctrl-C at a prompt must not end a warm process
                 )
             except OSError as error:
@@ -112,7 +143,35 @@ class _Jvm:
     def exchange(self, requests: Sequence[bytes]) -> list[bytes]:
         if len(requests) == 1:
             self._write(requests[0])  # the process reads a whole record before it answers
-            return [self._read()]
+            answers = [self._read()]
+        else:
+            answers = self._exchange_batch(requests)
+        self._startup_files.close()
+        return answers
+
+    def kill(self) -> None:
+        """Kills the process without waiting for a lock, which is safe in a signal handler."""
+        self.killed = True
+        self.popen.kill()
+
+    def disown(self) -> None:
+        """Makes stop() close only this process's ends of the pipes."""
+        self.popen.returncode = 0  # prevents the kill
+        self._startup_files.pop_all()
+
+    def _write_startup_files(self, arguments: Sequence[str], model: bytes) -> Sequence[str]:
+        """Stores what cannot be passed on the command line, and returns the arguments to pass instead."""
+        if not model and _java.is_portable(arguments):
+            return arguments
+        folder = Path(tempfile.mkdtemp(prefix="parasift-"))
+        self._startup_files.callback(shutil.rmtree, folder, ignore_errors=True)
+        if model:
+            file = folder / "model.psm"
+            file.write_bytes(model)
+            arguments = [*arguments, f"--model={file}"]
+        return _java.portable(arguments, folder)
+
+    def _exchange_batch(self, requests: Sequence[bytes]) -> list[bytes]:
         # Reading and writing must overlap, or both pipes fill up.
         writer = threading.Thread(target=self._write, args=[b"".join(requests)], daemon=True)
         writer.start()
@@ -137,36 +196,13 @@ class _Jvm:
         raise self._failure(b"" if line.startswith(b"{") else line)
 
     def _failure(self, output: bytes) -> ParasiftError:
+        if self.killed:
+            return ProcessError("the Java process was closed during the call")
         with contextlib.suppress(subprocess.TimeoutExpired):
             self.popen.wait(timeout=5)
         self._log.seek(max(0, self._log.seek(0, os.SEEK_END) - _MAX_LOG_BYTES))
         log = (self._log.read() + output).decode(errors="replace").strip()
-        if "UnsupportedClassVersionError" in log:
-            return JavaNotFoundError(f"{_find_java()} is too old; {_INSTALL_JAVA}")
-        code = self.popen.returncode
-        if code is None:
-            cause = "wrote unexpected output"
-        else:
-            cause = f"was killed by signal {-code}" if code < 0 else f"exited with code {code}"
-        return ProcessError(f"the Java process {cause}" + (f":\n{log}" if log else ""))
-
-
-def _find_java() -> str:
-    home = os.environ.get("JAVA_HOME")
-    java = shutil.which("java", path=os.path.join(home, "bin") if home else None)
-    if java is None:
-        cause = f"JAVA_HOME is {home}, which has no bin/java" if home else "no java on the PATH"
-        raise JavaNotFoundError(f"{cause}; {_INSTALL_JAVA}")
-    return java
-
-
-def _java_options() -> list[str]:
-    own = f"{os.getenv('JAVA_OPTS', '')} {os.getenv('PARASIFT_JAVA_OPTS', '')}"
-    implicit = map(os.getenv, ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
-    # Java refuses to start with two collectors, and by default warns on standard output.
-    has_collector = re.search(r"-XX:\+Use\w+GC\b", " ".join([own, *filter(None, implicit)]))
-    logging = ["-Xlog:disable", "-Xlog:all=warning:stderr", "-XX:+DisplayVMOutputToStderr"]
-    return [*([] if has_collector else ["-XX:+UseSerialGC"]), *logging, *_JIT_OPTIONS, *own.split()]
+        return _java.failure(self.popen.returncode, log)
 
 
 def _after_fork_in_child() -> None:

@@ -1,92 +1,113 @@
-"""The results, and the JSON records that the command line reads and writes."""
+"""The JSON records that the command line reads and writes.
 
+Pickles of version 0.3 look for Cleaned and Paragraph in this module.
+"""
+
+import base64
+import bisect
 import json
-import math
 import re
+from collections.abc import Callable
 from dataclasses import dataclass
-from typing import Any, Literal
+from typing import Any
 
+from ._columns import is_missing
 from ._errors import RecordError
+from ._results import Cleaned, Paragraph, Span
 
-CLASSIFY_FIELD = "classify"
-_PAGE_START = re.compile(r"\ufeff?\s{0,99}(<.{0,3000}?)?<(!doctype html|html[\s>])", re.I | re.S)
-
-
-@dataclass(frozen=True)
-class Cleaned:
-    """A cleaned article.
-
-    Attributes:
-        text: The text that remains. A failed article keeps its input.
-        removed: The number of paragraphs removed.
-        outcome: As in JSONL output, or "usual", "no-text" or "error".
-        topic: "on-topic", "review", "off-topic" or "not-checked".
-        topic_probability: None if the topic was not checked.
-        title: The title that a web page declares.
-        error: The cause if the outcome is "error".
-    """
-
-    text: str
-    removed: int = 0
-    outcome: str = "usual"
-    topic: str = "not-checked"
-    topic_probability: float | None = None
-    title: str | None = None
-    error: str | None = None
-
-    def __str__(self) -> str:
-        return self.text
+REQUEST_FIELD = "request"
+_ASTRAL = re.compile("[\U00010000-\U0010ffff]")
+_CLEANED_FIELDS = ("removed", "outcome", "topic", "topic_probability", "title")
 
 
 @dataclass(frozen=True)
-class Paragraph:
-    """The prediction for a paragraph. The probability is that of the label."""
+class Request:
+    """What to do with an article; ClientRequest is the Java counterpart."""
 
-    text: str
-    label: str
-    probability: float
-    decision: Literal["KEEP", "REVIEW", "DROP"]
+    html: bool = False
+    classify: bool = False
+    details: bool = True
+
+    def encode(self, text: object, title: object, site: object) -> bytes:
+        text = "" if is_missing(text) else text
+        flags = {"classify": self.classify, "details": self.details}
+        if self.html:
+            flags.update(page=True, utf8=isinstance(text, str))
+            text = base64.b64encode(_page_bytes(text)).decode("ascii")
+        elif not isinstance(text, str):
+            raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
+        record: dict[str, object] = {"text": text, REQUEST_FIELD: flags}
+        for name, value in ("title", title), ("site", site):
+            if not is_missing(value):
+                record[name] = str(value)
+        return line(record)
 
 
-def is_missing(value: object) -> bool:
-    """Tests for None, NaN and the missing values of pandas, without importing it."""
-    if isinstance(value, float):
-        return math.isnan(value)
-    return value is None or type(value).__name__ in ("NAType", "NaTType")
-
-
-def request(text: object, title: object, site: object, html: bool, classify: bool = False) -> bytes:
-    text = "" if is_missing(text) else text
-    if not isinstance(text, str):
-        raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
-    if html and not _PAGE_START.match(text):
-        text = "<html>" + text.removeprefix("\ufeff")  # or a fragment would be classified as text
-    record: dict[str, object] = {"text": text}
-    for name, value in ("title", title), ("site", site):
-        if not is_missing(value):
-            record[name] = str(value)
-    if classify:
-        record[CLASSIFY_FIELD] = True
+def line(record: dict[str, object]) -> bytes:
     return json.dumps(record).encode("ascii") + b"\n"  # escapes lone surrogates too
 
 
-def cleaned(answer: bytes) -> Cleaned:
-    text, result = _parse(answer)
-    if not result["removed"] and not text.strip():
-        return Cleaned(text, outcome="no-text", title=result.get("title"))
-    names = ("removed", "outcome", "topic", "topic_probability", "title")
-    return Cleaned(text, **{name: result[name] for name in names if name in result})
-
-
-def paragraphs(answer: bytes) -> list[Paragraph]:
-    rows = _parse(answer)[1]["paragraphs"]
-    return [Paragraph(row["text"], row["label"], row["probability"], row["decision"]) for row in rows]
-
-
-def _parse(answer: bytes) -> tuple[str, dict[str, Any]]:
+def parse(answer: bytes) -> tuple[str, dict[str, Any]]:
+    """Returns the text and the result in an answer, or raises the error that it reports."""
     record = json.loads(answer)
     result = record["parasift"]
     if result["status"] != "ok":
         # The line number counts all requests since the process started.
         raise RecordError(re.sub(r"^(standard input|-):\d+: ", "", result["reason"]))
     return record["text"], result
+
+
+def cleaned(sent: Any, answer: bytes) -> Cleaned:
+    text, result = parse(answer)
+    fields = {name: result[name] for name in _CLEANED_FIELDS if name in result}
+    if not result["removed"] and not text.strip():
+        fields = {"outcome": "no-text", "title": result.get("title")}
+    if "spans" not in result:
+        return Cleaned(text, **fields)
+    original, index = _original(sent, result)
+    ranges = ((index(row["start"]), index(row["end"]), row["reason"]) for row in result["spans"])
+    spans = tuple(Span(start, end, original[start:end], reason) for start, end, reason in ranges)
+    return Cleaned(text, **fields, spans=spans)
+
+
+def paragraphs(sent: Any, answer: bytes) -> list[Paragraph]:
+    result = parse(answer)[1]
+    index = _original(sent, result)[1]
+    return [
+        Paragraph(
+            row["text"],
+            row["label"],
+            row["probability"],
+            row["decision"],
+            start=index(row["start"]),
+            end=index(row["end"]),
+            reason=row["reason"],
+            probabilities=row["probabilities"],
+        )
+        for row in result["paragraphs"]
+    ]
+
+
+def _page_bytes(page: object) -> bytes | bytearray:
+    if isinstance(page, str):
+        return page.removeprefix("\ufeff").encode(errors="surrogatepass")
+    if isinstance(page, bytes | bytearray):
+        return page
+    raise RecordError(f"the text is of type {type(page).__name__} (expected str or bytes)")
+
+
+def _original(sent: object, result: dict[str, Any]) -> tuple[str, Callable[[int], int]]:
+    """Returns the text before cleaning, and a function that converts Java's offsets to indices into it."""
+    given = sent if isinstance(sent, str) else ""
+    analyzed = result.get("extracted", given)
+    # A model that was trained on whole texts ignores the whitespace around them.
+    if analyzed == given.strip():
+        return given, _indexer(analyzed, shift=given.find(analyzed))
+    return analyzed, _indexer(analyzed, shift=0)
+
+
+def _indexer(text: str, shift: int) -> Callable[[int], int]:
+    """Converts UTF-16 offsets, in which a character above U+FFFF counts twice, to string indices."""
+    characters = () if text.isascii() else _ASTRAL.finditer(text)
+    offsets = [character.start() + earlier for earlier, character in enumerate(characters)]
+    return lambda offset: shift + offset - bisect.bisect_left(offsets, offset)

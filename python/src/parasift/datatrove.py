@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import TYPE_CHECKING
 
 from datatrove.pipeline.filters.base_filter import BaseFilter
@@ -9,7 +10,7 @@ from datatrove.utils.logging import logger
 
 from ._cleaner import Cleaner
 from ._options import Options
-from ._records import Cleaned
+from ._results import Cleaned
 
 if TYPE_CHECKING:
     from datatrove.data import Document
@@ -19,6 +20,8 @@ if TYPE_CHECKING:
 
 class ParasiftFilter(BaseFilter):
     """Removes boilerplate, and drops the documents of which nothing remains.
+
+    By default, that includes articles that are not about geopolitics; pass any_topic=True to keep them.
 
     It reads the title and URL from the metadata and adds the results as "parasift_outcome" and
     so on. Dropped documents go to the exclusion writer with their original text. A document
@@ -53,12 +56,16 @@ class ParasiftFilter(BaseFilter):
             sites=[doc.metadata.get(self.site_key) for doc in batch],
             html=self.html,
             errors="keep",
+            spans=False,
         )
         return [self._apply(doc, result) for doc, result in zip(batch, results, strict=True)]
 
     def _apply(self, doc: Document, result: Cleaned) -> bool | tuple[bool, str]:
         for name in "outcome", "topic", "topic_probability", "removed":
             doc.metadata[f"parasift_{name}"] = getattr(result, name)
+        if result.topic_probability is None:
+            # ParquetWriter takes its column types from the first document, and None has no type.
+            doc.metadata["parasift_topic_probability"] = math.nan
         if result.error is not None:
             logger.warning(f"{doc.id} was not cleaned: {result.error}")
             self.stat_update("errors")

@@ -1,0 +1,93 @@
+"""Builds the command that starts the jar, and describes its failures."""
+
+import os
+import re
+import shutil
+from collections.abc import Sequence
+from pathlib import Path
+
+from ._errors import JavaNotFoundError, ParasiftError, ProcessError
+
+_JAR = Path(__file__).with_name("parasift.jar")
+_INSTALL_JAVA = "install Java 17 or newer, or set JAVA_HOME"
+_COMMON_OPTIONS = (
+    "-XX:+IgnoreUnrecognizedVMOptions",
+    "-XX:-UsePerfData",  # a killed process would leave its counters in a temporary file
+    "-Dfile.encoding=UTF-8",  # for argument files
+    "-Dsun.misc.unsafe.memory.access=allow",
+    # By default, Java warns on standard output.
+    "-Xlog:disable",
+    "-Xlog:all=warning:stderr",
+    "-XX:+DisplayVMOutputToStderr",
+)
+# As in the launcher: less inlining halves the time spent in the JIT compiler, and training allocates large arrays.
+_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict")
+_CLASSIFYING_OPTIONS = ("-XX:FreqInlineSize=60", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1000")
+_TRAINING_OPTIONS = (
+    "-XX:MaxNewSize=64m",
+    "-XX:MinHeapFreeRatio=10",
+    "-XX:PretenureSizeThreshold=1m",
+    "-Xlog:gc+ergo=off:stderr",
+)
+
+
+def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[str]:
+    """Returns the command line that runs the program with these arguments and system properties."""
+    name = arguments[0] if arguments else ""
+    user_options = f"{os.getenv('JAVA_OPTS', '')} {os.getenv('PARASIFT_JAVA_OPTS', '')}".split()
+    options = [*_COMMON_OPTIONS, *properties]
+    if name in _CLASSIFYING_COMMANDS:
+        options += _CLASSIFYING_OPTIONS
+    if not _selects_collector(user_options):  # Java refuses to start with two
+        options.append("-XX:+UseSerialGC")
+        if name == "train":
+            options += _TRAINING_OPTIONS
+    return [_find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
+
+
+def environment() -> dict[str, str]:
+    """Returns the environment with a UTF-8 locale, which Java needs for non-ASCII paths."""
+    return {**os.environ, "LC_ALL": "C.UTF-8"}
+
+
+def is_portable(arguments: Sequence[str]) -> bool:
+    """Tests whether arguments reach Java intact. On Windows, it loses characters outside the ANSI code page."""
+    return all(argument.isascii() for argument in arguments)
+
+
+def portable(arguments: Sequence[str], folder: Path) -> list[str]:
+    """Returns equivalent portable arguments, moving all but the command to a file in the folder if necessary."""
+    if is_portable(arguments):
+        return list(arguments)
+    escapes = str.maketrans({"\\": r"\\", '"': r"\"", "\n": r"\n", "\r": r"\r"})
+    lines = "".join(f'"{argument.translate(escapes)}"\n' for argument in arguments[1:])
+    file = folder / "arguments.txt"
+    file.write_text(lines, encoding="utf-8", errors="surrogateescape")
+    return [arguments[0], f"@{file}"]
+
+
+def failure(exit_code: int | None, log: str) -> ParasiftError:
+    """Returns the exception for a process that failed. The exit code is None if it is still running."""
+    if "UnsupportedClassVersionError" in log:
+        return JavaNotFoundError(f"{_find_java()} is too old; {_INSTALL_JAVA}")
+    if exit_code is None:
+        cause = "wrote unexpected output"
+    elif exit_code < 0:
+        cause = f"was killed by signal {-exit_code}"
+    else:
+        cause = f"exited with code {exit_code}"
+    return ProcessError(f"the Java process {cause}" + (f":\n{log}" if log else ""))
+
+
+def _find_java() -> str:
+    home = os.environ.get("JAVA_HOME")
+    java = shutil.which("java", path=os.path.join(home, "bin") if home else None)
+    if java is None:
+        cause = f"JAVA_HOME is {home}, which has no bin/java" if home else "no java on the PATH"
+        raise JavaNotFoundError(f"{cause}; {_INSTALL_JAVA}")
+    return java
+
+
+def _selects_collector(user_options: Sequence[str]) -> bool:
+    implicit = (os.getenv(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
+    return re.search(r"-XX:\+Use\w+GC\b", " ".join([*user_options, *implicit])) is not None

@@ -1,0 +1,88 @@
+"""The results of cleaning and classifying articles."""
+
+from dataclasses import dataclass, field
+from typing import Any, Literal, NamedTuple
+
+
+class Span(NamedTuple):
+    """A removed paragraph, together with the line breaks that were removed with it.
+
+    Attributes:
+        start: The index of its first character in the input or, for HTML, in the extracted text.
+        end: The index after its last character.
+        text: The removed text.
+        reason: A phrase such as "repeats earlier text" or "article is off-topic".
+    """
+
+    start: int
+    end: int
+    text: str
+    reason: str
+
+
+@dataclass(frozen=True)
+class Cleaned:
+    """A cleaned article.
+
+    Attributes:
+        text: The text that remains. A failed article keeps its input.
+        removed: The number of paragraphs removed.
+        outcome: As in JSONL output, or "usual", "no-text" or "error".
+        topic: "on-topic", "review", "off-topic" or "not-checked".
+        topic_probability: None if the topic was not checked.
+        title: The title that a web page declares.
+        error: The cause if the outcome is "error".
+        spans: What was removed, in order; empty with spans=False. Equality ignores it.
+    """
+
+    text: str
+    removed: int = 0
+    outcome: str = "usual"
+    topic: str = "not-checked"
+    topic_probability: float | None = None
+    title: str | None = None
+    error: str | None = None
+    spans: tuple[Span, ...] = field(default=(), compare=False, repr=False, kw_only=True)
+
+    @property
+    def original(self) -> str:
+        """The text before cleaning, which offsets refer to. For HTML, it is the extracted text."""
+        if len(self.spans) != self.removed:
+            raise AttributeError("a result without spans has no original text")
+        pieces, kept_start, removed = [], 0, 0
+        for span in self.spans:
+            kept_end = span.start - removed
+            pieces += [self.text[kept_start:kept_end], span.text]
+            kept_start, removed = kept_end, removed + len(span.text)
+        return "".join(pieces) + self.text[kept_start:]
+
+    def __str__(self) -> str:
+        return self.text
+
+
+@dataclass(frozen=True)
+class Paragraph:
+    """The prediction for a paragraph. Equality compares the first four attributes.
+
+    Attributes:
+        text: The paragraph, without the whitespace around it.
+        label: The most probable label, unless a phrase decided.
+        probability: The probability of that label; 1 if a phrase decided.
+        decision: What cleaning does with it. Paragraphs marked for review are kept.
+        start: The index of its first character in the input or, for HTML, in the extracted text.
+        end: The index after its last character.
+        reason: Why it has this decision, such as "repeats earlier text" or "unlikely to be boilerplate".
+        probabilities: The model's probability for each label.
+    """
+
+    text: str
+    label: str
+    probability: float
+    decision: Literal["KEEP", "REVIEW", "DROP"]
+    start: int = field(default=0, compare=False, kw_only=True)
+    end: int = field(default=0, compare=False, kw_only=True)
+    reason: str = field(default="", compare=False, kw_only=True)
+    probabilities: dict[str, float] = field(default_factory=dict, compare=False, kw_only=True)
+
+    def __setstate__(self, state: dict[str, Any]) -> None:
+        vars(self).update({"probabilities": {}, **state})  # pickles of version 0.3 have no probabilities
