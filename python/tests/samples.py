@@ -1,5 +1,6 @@
 """Articles and helpers for the tests. The events are fictional."""
 
+import random
 import subprocess
 from importlib import resources
 from pathlib import Path
@@ -38,3 +39,19 @@ def numbered(number):
 
 def lines(text):
     return [line for line in text.splitlines() if line]
+
+
+SUBJECTS = {
+    "sport": ["striker", "goal", "league", "coach", "stadium", "penalty", "referee", "match", "tournament", "keeper"],
+    "food": ["butter", "oven", "recipe", "flour", "sauce", "garlic", "dinner", "onion", "pastry", "kitchen"],
+    "space": ["rocket", "orbit", "planet", "telescope", "comet", "astronaut", "galaxy", "launch", "moon", "satellite"],
+}
+
+
+def about(*subjects, count=8):
+    """Returns different texts that contain words of all these subjects."""
+    generator = random.Random(" ".join(subjects))
+    sentence = "The report said that the {} and the {} were in the news with the {}, as was the {}."
+    return [
+        " ".join(sentence.format(*generator.sample(SUBJECTS[subject], 4)) for subject in subjects) for _ in range(count)
+    ]

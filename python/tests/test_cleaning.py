@@ -8,7 +8,7 @@ import pandas
 import pytest
 
 import parasift
-from samples import BODY, FOOTBALL, PAGE, PROJECT, PROMO, SCRAPED, TALKS, command_line, lines, numbered
+from samples import BODY, FOOTBALL, PAGE, PROJECT, PROMO, SCRAPED, TALKS, about, command_line, lines, numbered
 
 
 def test_clean_removes_boilerplate():
@@ -193,14 +193,25 @@ def test_the_version_is_that_of_the_project():
     assert parasift.__version__ == metadata.version("parasift") == version
 
 
+def guide_examples():
+    return re.findall("(?s)```python\n(.*?)```", (PROJECT / "docs/guides/python.md").read_text(encoding="utf-8"))
+
+
+def test_the_first_example_of_the_guide_keeps_an_article_on_any_topic(capsys):
+    exec(guide_examples()[0], {"text": FOOTBALL + PROMO})
+    assert capsys.readouterr().out.startswith(f"{FOOTBALL}\nremoved: {PROMO} because: ")
+
+
 def test_the_examples_of_the_guide_run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     articles = pandas.DataFrame({"id": ["a", "b"], "title": ["Talks", "Cup"], "text": [SCRAPED, FOOTBALL]})
     articles.to_csv("articles.csv")
+    texts = about("sport", "sport", "sport", count=10) + about("food", "space", "food", count=10)
+    pandas.DataFrame({"text": texts, "section": ["sport"] * 10 + ["other"] * 10}).to_csv("examples.csv")
     os.mkdir("articles")
     articles.to_json("articles/part.jsonl", orient="records", lines=True)
-    examples = re.findall("(?s)```python\n(.*?)```", (PROJECT / "docs/guides/python.md").read_text(encoding="utf-8"))
     names = {"text": SCRAPED, "title": "Talks", "html": PAGE.encode(), "texts": [SCRAPED]}
-    exec("\n".join(examples), names)
-    assert names["articles"]["clean"].map(lines).tolist() == [lines(TALKS), []]
+    exec("\n".join(guide_examples()), names)
+    assert names["articles"]["clean"].map(lines).tolist() == [lines(TALKS), lines(FOOTBALL)]
+    assert names["classifier"].predict([FOOTBALL]).tolist() == ["sport"]
     assert [len(pandas.read_json(next((tmp_path / to).iterdir()), lines=True)) for to in ("clean", "dropped")] == [1, 1]

@@ -1,11 +1,13 @@
-"""Removes boilerplate from scraped news. Requires Java 17 or newer.
+"""Removes boilerplate from scraped news, and trains text classifiers. Requires Java 17 or newer.
 
     story = parasift.clean(text, title=title, any_topic=True).text
 
 Without any_topic=True, an article that is not about geopolitics is emptied.
 
-The functions take the arguments of the Cleaner methods of the same name, and any Options.
+The cleaning functions take the arguments of the Cleaner methods of the same name, and any Options.
 Calls with the same options share one Java process.
+
+TextClassifier and train_topic train models on your own texts.
 """
 
 from __future__ import annotations
@@ -13,10 +15,20 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
+from ._classifier import TextClassifier
 from ._cleaner import Cleaner, Errors, shared
-from ._errors import JavaNotFoundError, OffTopicWarning, ParasiftError, ParasiftWarning, ProcessError, RecordError
+from ._errors import (
+    JavaNotFoundError,
+    NotFittedError,
+    OffTopicWarning,
+    ParasiftError,
+    ParasiftWarning,
+    ProcessError,
+    RecordError,
+)
 from ._options import Options
 from ._results import Cleaned, Paragraph, Span
+from ._training import TrainedTopic, train_topic
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -26,6 +38,7 @@ __all__ = [
     "Cleaned",
     "Cleaner",
     "JavaNotFoundError",
+    "NotFittedError",
     "OffTopicWarning",
     "Options",
     "Paragraph",
@@ -34,12 +47,15 @@ __all__ = [
     "ProcessError",
     "RecordError",
     "Span",
+    "TextClassifier",
+    "TrainedTopic",
     "classify",
     "classify_many",
     "clean",
     "clean_column",
     "clean_html",
     "clean_many",
+    "train_topic",
 ]
 
 

@@ -1,6 +1,5 @@
 """Reads columns and builds tables for pandas, polars, Arrow and Hugging Face, none of which is required."""
 
-import math
 import re
 from collections.abc import Iterable, Iterator
 from typing import Any
@@ -23,20 +22,41 @@ _SURROGATE = re.compile("[\ud800-\udfff]")
 
 
 def library(value: object) -> str:
-    """Returns the library of a column, table or scalar, or of its base class, without importing it."""
+    """Returns the library of a column or table, without importing it."""
     packages = (base.__module__.partition(".")[0] for base in type(value).__mro__)
-    return next((name for name in packages if name in ("pandas", "polars", "pyarrow", "datasets", "numpy")), "")
+    return next((name for name in packages if name in ("pandas", "polars", "pyarrow", "datasets")), "")
 
 
 def is_missing(value: object) -> bool:
     """Tests for None, NaN and the missing values of pandas, without importing it."""
-    if isinstance(value, float):
-        return math.isnan(value)
+    if isinstance(value, float) or type(value).__name__ in ("float16", "float32"):
+        return value != value
     return value is None or type(value).__name__ in ("NAType", "NaTType")
 
 
 def is_table(value: object) -> bool:
     return hasattr(value, "columns") or hasattr(value, "column_names")
+
+
+def is_matrix(value: object) -> bool:
+    return len(getattr(value, "shape", ())) == 2
+
+
+def matrix_rows(matrix: Any) -> list[list[Any]]:
+    """Returns the rows of an array, a sparse matrix or a table."""
+    if hasattr(matrix, "toarray"):
+        matrix = matrix.toarray()
+    if hasattr(matrix, "tolist"):
+        return list(matrix.tolist())
+    columns = [values(matrix[name], str(name)) for name in names(matrix) or ()]
+    return list(map(list, zip(*columns, strict=True)))
+
+
+def names(table: Any) -> list[Any] | None:
+    """Returns the column names of a table, or None for an array."""
+    if not is_table(table):
+        return None
+    return list(table.column_names if hasattr(table, "column_names") else table.columns)
 
 
 def values(column: Iterable[Any], name: str) -> Iterator[Any]:

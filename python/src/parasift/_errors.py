@@ -1,6 +1,8 @@
 """The exceptions and warnings of the package."""
 
+import functools
 import inspect
+import sys
 import warnings
 
 
@@ -17,7 +19,14 @@ class ProcessError(ParasiftError):
 
 
 class RecordError(ParasiftError, ValueError):
-    """One article could not be processed. The process remains usable."""
+    """One text could not be processed. The process remains usable."""
+
+
+class NotFittedError(ParasiftError, ValueError, AttributeError):
+    """A TextClassifier was used before fit. If scikit-learn is in use, its NotFittedError catches this too."""
+
+    def __reduce__(self) -> tuple[object, ...]:
+        return not_fitted, self.args
 
 
 class ParasiftWarning(UserWarning):
@@ -26,6 +35,17 @@ class ParasiftWarning(UserWarning):
 
 class OffTopicWarning(ParasiftWarning):
     """The topic filter emptied an article, and the caller passed no topic option."""
+
+
+def not_fitted(message: str) -> NotFittedError:
+    """Creates the error without importing scikit-learn."""
+    exceptions = sys.modules.get("sklearn.exceptions")
+    return NotFittedError(message) if exceptions is None else _also(exceptions.NotFittedError)(message)
+
+
+@functools.cache
+def _also(base: type) -> type[NotFittedError]:
+    return type("NotFittedError", (NotFittedError, base), {})
 
 
 def warn(message: str, category: type[ParasiftWarning] = ParasiftWarning) -> None:

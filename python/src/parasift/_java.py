@@ -1,10 +1,12 @@
-"""Builds the command that starts the jar, and describes its failures."""
+"""Starts the jar, and describes its failures."""
 
 import os
 import re
 import shutil
+import subprocess
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 from ._errors import JavaNotFoundError, ParasiftError, ProcessError
 
@@ -43,6 +45,15 @@ def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[st
         if name == "train":
             options += _TRAINING_OPTIONS
     return [_find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
+
+
+def start(command: Sequence[str], **options: Any) -> "subprocess.Popen[bytes]":
+    """Starts a command with unbuffered pipes for its input and output, and with further options of Popen."""
+    pipe = subprocess.PIPE
+    try:
+        return subprocess.Popen(command, bufsize=0, stdin=pipe, stdout=pipe, env=environment(), **options)
+    except OSError as error:
+        raise ProcessError(f"cannot start {command[0]}: {error}") from error
 
 
 def environment() -> dict[str, str]:

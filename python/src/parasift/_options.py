@@ -1,7 +1,7 @@
 """Converts keyword options to command-line arguments."""
 
 import os
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import TypedDict
 
 from ._records import REQUEST_FIELD
@@ -33,18 +33,24 @@ class Options(TypedDict, total=False):
     largest_record: int | str | None
 
 
-_FILES = ("model", "markup_model")
+_FILES = ("model", "markup_model", "vectors")
 _SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only")
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 
 def arguments(options: Options) -> tuple[str, ...]:
-    """Returns the arguments. The Java process validates their values."""
-    words = ["clean", "-", "--from=jsonl", "--to=jsonl", f"--request-field={REQUEST_FIELD}"]
-    for name, value in sorted(options.items()):
+    """Returns the arguments for cleaning. The Java process validates their values."""
+    for name in options:
         if name not in Options.__annotations__:
             known = ", ".join(Options.__annotations__)
             raise TypeError(f"unknown option {name!r} (expected one of {known})")
+    return ("clean", "-", "--from=jsonl", "--to=jsonl", f"--request-field={REQUEST_FIELD}", *flags(options))
+
+
+def flags(options: Mapping[str, object]) -> list[str]:
+    """Returns a flag for each option that is not None, repeating it for a list."""
+    words = []
+    for name, value in sorted(options.items()):
         flag = "--" + name.replace("_", "-")
         if value is None:
             continue
@@ -57,7 +63,7 @@ def arguments(options: Options) -> tuple[str, ...]:
             words += [f"{flag}={item}" for item in value]
         else:
             words.append(f"{flag}={value}")
-    return tuple(words)
+    return words
 
 
 def has_topic_option(options: Options) -> bool:

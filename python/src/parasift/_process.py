@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import tempfile
 import threading
+import time
 import weakref
 from collections.abc import Sequence
 from pathlib import Path
@@ -18,6 +19,7 @@ from ._errors import ParasiftError, ProcessError
 
 _MAX_LOG_BYTES = 4000
 _CLOSE_TIMEOUT_SECONDS = 5.0
+_MAX_RUNNING_MODELS = 4
 
 
 class Process:
@@ -37,6 +39,7 @@ class Process:
         self._model = model
         self._lock = threading.Lock()
         self._calling_thread: int | None = None
+        self._last_use = 0.0
         self._jvm: _Jvm | None = None
         with _fork_lock:
             _processes.add(self)
@@ -48,6 +51,7 @@ class Process:
         with self._lock:
             try:
                 self._calling_thread = threading.get_ident()
+                self._last_use = time.monotonic()
                 return self._running_jvm().exchange(requests)
             except BaseException:
                 # After a KeyboardInterrupt, unread answers would go to the next caller.
@@ -60,12 +64,12 @@ class Process:
         """Ends the process. An exchange that does not finish in time fails, and then releases the process."""
         # A signal handler runs inside the exchange that it interrupts, so it cannot wait for it.
         in_signal_handler = self._calling_thread == threading.get_ident()
-        if self.close_when_idle(timeout=0 if in_signal_handler else _CLOSE_TIMEOUT_SECONDS):
+        if self._close_when_idle(timeout=0 if in_signal_handler else _CLOSE_TIMEOUT_SECONDS):
             return
         if (jvm := self._jvm) is not None:
             jvm.kill()
 
-    def close_when_idle(self, timeout: float) -> bool:
+    def _close_when_idle(self, timeout: float) -> bool:
         """Ends the process and returns True, unless an exchange is still in progress after the timeout."""
         if not self._lock.acquire(timeout=timeout):
             return False
@@ -85,9 +89,20 @@ class Process:
         if self._jvm is not None and self._jvm.killed:
             self._stop()
         if self._jvm is None:
+            if self._model:
+                self._close_least_recent_models()
             with _fork_lock:
                 self._jvm = _Jvm(self._arguments, self._model)
         return self._jvm
+
+    @staticmethod
+    def _close_least_recent_models() -> None:
+        """Makes room for one more, because an ensemble or a search may keep any number of classifiers."""
+        with _fork_lock:
+            running = [process for process in _processes if process._model and process._jvm is not None]
+        running.sort(key=lambda process: process._last_use, reverse=True)
+        for process in running[_MAX_RUNNING_MODELS - 1 :]:
+            process._close_when_idle(timeout=0)
 
     def _stop(self) -> None:
         jvm, self._jvm = self._jvm, None
@@ -122,18 +137,8 @@ class _Jvm:
             command = _java.command(self._write_startup_files(arguments, model))
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))
-            try:
-                self.popen = subprocess.Popen(
-                    command,
-                    bufsize=0,
-                    stdin=subprocess.PIPE,
-                    stdout=subprocess.PIPE,
-                    stderr=self._log,
-                    env=_java.environment(),
-                    start_new_session=True,  # Ctrl-C at a prompt must not end a warm process
-                )
-            except OSError as error:
-                raise ProcessError(f"cannot start {command[0]}: {error}") from error
+            # In its own session, a warm process survives Ctrl-C at a prompt.
+            self.popen = _java.start(command, stderr=self._log, start_new_session=True)
             resources.enter_context(self.popen)
             resources.callback(self.popen.kill)
             self.stop = weakref.finalize(self, resources.pop_all().close)

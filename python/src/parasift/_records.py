@@ -29,18 +29,19 @@ class Request:
     details: bool = True
 
     def encode(self, text: object, title: object, site: object) -> bytes:
-        text = "" if is_missing(text) else text
         flags = {"classify": self.classify, "details": self.details}
-        if self.html:
+        if self.html and not is_missing(text):
             flags.update(page=True, utf8=isinstance(text, str))
             text = base64.b64encode(_page_bytes(text)).decode("ascii")
-        elif not isinstance(text, str):
-            raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
-        record: dict[str, object] = {"text": text, REQUEST_FIELD: flags}
-        for name, value in ("title", title), ("site", site):
-            if not is_missing(value):
-                record[name] = str(value)
-        return line(record)
+        return line({**fields(text, title=title, site=site), REQUEST_FIELD: flags})
+
+
+def fields(text: object, **metadata: object) -> dict[str, object]:
+    """Returns the fields of a record: the text, which is empty if it is missing, and the metadata that exists."""
+    text = "" if is_missing(text) else text
+    if not isinstance(text, str):
+        raise RecordError(f"the text is of type {type(text).__name__} (expected str)")
+    return {"text": text} | {name: str(value) for name, value in metadata.items() if not is_missing(value)}
 
 
 def line(record: dict[str, object]) -> bytes:
@@ -59,15 +60,15 @@ def parse(answer: bytes) -> tuple[str, dict[str, Any]]:
 
 def cleaned(sent: Any, answer: bytes) -> Cleaned:
     text, result = parse(answer)
-    fields = {name: result[name] for name in _CLEANED_FIELDS if name in result}
+    attributes = {name: result[name] for name in _CLEANED_FIELDS if name in result}
     if not result["removed"] and not text.strip():
-        fields = {"outcome": "no-text", "title": result.get("title")}
+        attributes = {"outcome": "no-text", "title": result.get("title")}
     if "spans" not in result:
-        return Cleaned(text, **fields)
+        return Cleaned(text, **attributes)
     original, index = _original(sent, result)
     ranges = ((index(row["start"]), index(row["end"]), row["reason"]) for row in result["spans"])
     spans = tuple(Span(start, end, original[start:end], reason) for start, end, reason in ranges)
-    return Cleaned(text, **fields, spans=spans)
+    return Cleaned(text, **attributes, spans=spans)
 
 
 def paragraphs(sent: Any, answer: bytes) -> list[Paragraph]:

@@ -1,0 +1,236 @@
+"""A text classifier that follows the conventions of scikit-learn's estimators."""
+
+from __future__ import annotations
+
+import inspect
+import os
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from . import _arrays, _batches, _columns, _labels, _records, _training
+from ._errors import not_fitted, warn
+from ._process import Process
+
+if TYPE_CHECKING:
+    from typing_extensions import Self
+
+_PREDICT = ("predict", "-", "--from=jsonl", "--to=jsonl", "--all-probabilities")
+
+
+@dataclass(frozen=True)
+class _Fitted:
+    """A model, with the caller's classes and the names that they have in it."""
+
+    content: bytes
+    form: _labels.Form
+    classes: list[Any]
+    names: list[str]
+    process: Process
+
+    def results(self, texts: Iterable[object]) -> Iterator[dict[str, Any]]:
+        answers = _batches.answers(self.process, zip(texts), lambda text: _records.line(_records.fields(text)))
+        return (answer.read_in_batch(lambda _, line: _records.parse(line)[1], "text") for answer in answers)
+
+    def predicted_indices(self, texts: Iterable[object]) -> list[list[int]]:
+        indices = {name: index for index, name in enumerate(self.names)}
+        if self.form == "single":
+            return [[indices[result["label"]]] for result in self.results(texts)]
+        return [sorted(indices[name] for name in result["labels"]) for result in self.results(texts)]
+
+
+class TextClassifier:
+    """Assigns one label or several to each text. It works in scikit-learn, but does not require it.
+
+        classifier = TextClassifier().fit(texts, labels)
+        classifier.predict(["The striker scored twice."])
+
+    Results are NumPy arrays if NumPy is installed, and lists otherwise. A pickle contains the model.
+    Prediction starts a Java process, which ends on close(), garbage collection or exit.
+
+    The parameters are options of ``parasift train``. None means its default.
+
+    Args:
+        trainer: A trainer such as "logistic" or "liblinear(cost=3)", or a list to select from by cross-validation.
+        recipe: The features: "texts" or "words", optionally with "+vectors", or a recipe file; or a list of these.
+        vectors: A word2vec or fastText text file, or "built-in".
+        compact: The number of highest-weighted features to keep.
+        calibration: "none", "platt", "isotonic" or "auto".
+        seed: The random seed.
+
+    Attributes:
+        classes_: The labels, in the order of the columns of predict_proba.
+        summary_: The cross-validated scores that training printed; empty for a loaded model.
+    """
+
+    classes_: Any
+    summary_: str
+
+    _estimator_type = "classifier"  # for scikit-learn before 1.6
+    _fitted: _Fitted | None = None
+
+    def __init__(
+        self,
+        *,
+        trainer: str | Sequence[str] | None = None,
+        recipe: str | Sequence[str] | None = None,
+        vectors: str | os.PathLike[str] | None = None,
+        compact: int | None = None,
+        calibration: str | None = None,
+        seed: int | None = 1,
+    ) -> None:
+        self.trainer = trainer
+        self.recipe = recipe
+        self.vectors = vectors
+        self.compact = compact
+        self.calibration = calibration
+        self.seed = seed
+
+    def fit(self, X: Iterable[str | None], y: Any) -> Self:
+        """Trains a model. Blank and missing texts are skipped with a warning.
+
+        Args:
+            X: The texts.
+            y: One hashable label per text, one list or set of labels per text, or a 0/1 matrix with a column
+                per label. Lists of equal length that contain only 0 and 1 count as a matrix.
+        """
+        texts, targets = list(_texts(X)), _labels.read(y)
+        _check_lengths(len(texts), targets)
+        if targets.form == "single" and len(targets.classes) < 2:
+            raise ValueError(f"y has the classes {targets.classes} (expected at least two)")
+        options = {name: getattr(self, name) for name in _parameters(TextClassifier)}
+        model, names, summary = _training.train_classifier(texts, targets, options)
+        return self._set_model(model.content, targets.form, targets.classes, names, summary)
+
+    def predict(self, X: Iterable[str | None]) -> Any:
+        """Returns the labels of each text, in the form that fit was given. A blank text gets the model's prior."""
+        fitted = self._require_fitted()
+        rows = fitted.predicted_indices(_texts(X))
+        if fitted.form == "single":
+            return _arrays.select(self.classes_, [index for [index] in rows])
+        if fitted.form == "lists":
+            return [[fitted.classes[index] for index in row] for row in rows]
+        return _arrays.indicator(rows, len(fitted.classes))
+
+    def predict_proba(self, X: Iterable[str | None]) -> Any:
+        """Returns a row per text with the probability of each class. With one label per text, a row sums to 1."""
+        fitted = self._require_fitted()
+        results = fitted.results(_texts(X))
+        # The model lacks a class that had no training text.
+        rows = [[result["probabilities"].get(name, 0.0) for name in fitted.names] for result in results]
+        return _arrays.matrix(rows, len(fitted.names), float)
+
+    def score(self, X: Iterable[str | None], y: Any, sample_weight: Iterable[float] | None = None) -> float:
+        """Returns the accuracy. With several labels per text, a text counts only if all of them are correct."""
+        fitted = self._require_fitted()
+        targets = _labels.read(y, lists_may_be_matrix=fitted.form == "indicator")
+        actual = _indices_in(fitted, targets)
+        predicted = fitted.predicted_indices(_texts(X))
+        _check_lengths(len(predicted), targets)
+        weights = [1.0] * len(actual) if sample_weight is None else list(sample_weight)
+        rows = zip(actual, predicted, weights, strict=True)
+        return float(sum(weight for labels, guess, weight in rows if labels == set(guess)) / sum(weights))
+
+    def save(self, path: str | os.PathLike[str]) -> None:
+        """Writes a .psm file for the command line, Java and load(). It stores labels as strings."""
+        fitted = self._require_fitted()
+        Path(path).expanduser().write_bytes(fitted.content)
+        pairs = zip(fitted.classes, fitted.names, strict=True)
+        if renamed := [f"{label!r} as {name!r}" for label, name in pairs if name != str(label)]:
+            warn(f"{path} stores {', '.join(renamed)}, because the command line would alter or reject these labels")
+
+    @classmethod
+    def load(cls, path: str | os.PathLike[str]) -> Self:
+        """Reads a .psm file. Its labels are strings, and a model for several labels per text predicts lists."""
+        model = _training.Model.read(path)
+        form: _labels.Form = "lists" if model.multi_label else "single"
+        return cls()._set_model(model.content, form, model.labels, model.labels, summary="")
+
+    def close(self) -> None:
+        """Ends the Java process. A later prediction starts a new one."""
+        if self._fitted is not None:
+            self._fitted.process.close()
+
+    def get_params(self, deep: bool = True) -> dict[str, Any]:
+        """Returns the arguments of the constructor."""
+        return {name: getattr(self, name) for name in _parameters(type(self))}
+
+    def set_params(self, **params: Any) -> Self:
+        """Changes arguments of the constructor, which apply to the next fit."""
+        known = _parameters(type(self))
+        if unknown := [name for name in params if name not in known]:
+            raise ValueError(f"unknown parameter {unknown[0]!r} (expected one of {', '.join(known)})")
+        for name, value in params.items():
+            setattr(self, name, value)
+        return self
+
+    def _set_model(
+        self, content: bytes, form: _labels.Form, classes: list[Any], names: list[str], summary: str
+    ) -> Self:
+        self._fitted = _Fitted(content, form, classes, names, Process(_PREDICT, model=content))
+        self.classes_ = _arrays.labels(classes)
+        self.summary_ = summary
+        return self
+
+    def _require_fitted(self) -> _Fitted:
+        if self._fitted is None:
+            raise not_fitted(f"this {type(self).__name__} is not fitted yet; call fit or use load")
+        return self._fitted
+
+    def __sklearn_is_fitted__(self) -> bool:
+        return self._fitted is not None
+
+    def __sklearn_tags__(self) -> Any:
+        from sklearn.utils import ClassifierTags, InputTags, Tags, TargetTags
+
+        return Tags(
+            estimator_type="classifier",
+            target_tags=TargetTags(required=True),
+            classifier_tags=ClassifierTags(multi_label=True),
+            input_tags=InputTags(one_d_array=True, two_d_array=False, string=True, allow_nan=True),
+        )
+
+    def __repr__(self) -> str:
+        defaults = _parameters(type(self))
+        changed = (f"{name}={value!r}" for name, value in self.get_params().items() if value != defaults[name])
+        return f"{type(self).__name__}({', '.join(changed)})"
+
+    def __enter__(self) -> Self:
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+
+def _parameters(estimator: type) -> dict[str, Any]:
+    """Returns the default of each parameter of a constructor."""
+    parameters = inspect.signature(estimator).parameters.values()
+    return {p.name: p.default for p in parameters if p.kind in (p.POSITIONAL_OR_KEYWORD, p.KEYWORD_ONLY)}
+
+
+def _texts(X: Any) -> Iterator[object]:
+    """Iterates over a column, or over a table with one column, as a ColumnTransformer returns it."""
+    if not _columns.is_matrix(X):
+        return _columns.values(X, "X")
+    if X.shape[1] != 1:
+        raise ValueError(f"X has {X.shape[1]} columns (expected one column of texts)")
+    return (text for [text] in _columns.matrix_rows(X))
+
+
+def _check_lengths(texts: int, targets: _labels.Targets) -> None:
+    if texts == 0 or texts != len(targets.rows):
+        raise ValueError(f"X has {texts} texts and y has {len(targets.rows)} rows (expected equally many, and some)")
+
+
+def _indices_in(fitted: _Fitted, targets: _labels.Targets) -> list[set[int | None]]:
+    """Returns the labels of each text as indices of the model's classes, with None for an unknown label."""
+    if targets.form == "indicator":
+        if len(targets.classes) != len(fitted.classes):
+            raise ValueError(f"y has {len(targets.classes)} columns (expected {len(fitted.classes)}, one per class)")
+        if set(targets.classes) != set(fitted.classes):  # columns without the names of the classes are in their order
+            return [set(row) for row in targets.rows]
+    indices = {label: index for index, label in enumerate(fitted.classes)}
+    if not any(label in indices for label in targets.classes) and any(str(c) in indices for c in targets.classes):
+        raise ValueError(f"y has labels such as {targets.classes[0]!r}, but the classes of the model are strings")
+    return [{indices.get(targets.classes[index]) for index in row} for row in targets.rows]

@@ -1,0 +1,183 @@
+"""Runs the commands that train and inspect models."""
+
+import json
+import os
+import re
+import subprocess
+import tempfile
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+from . import _batches, _java, _labels, _records
+from ._errors import ProcessError, RecordError, warn
+from ._options import flags
+
+_PROGRESS = re.compile(r"^ *\d+ %.*\n", re.MULTILINE)
+_SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
+
+
+@dataclass(frozen=True)
+class Output:
+    """What a training command printed."""
+
+    stdout: str
+    stderr: str
+
+    @property
+    def summary(self) -> str:
+        """The scores, without the list of files written."""
+        return self.stdout.partition("\nwrote ")[0].rstrip()
+
+    def warn_about_skipped_texts(self) -> None:
+        for message in _SKIPPED.findall(self.stderr):
+            warn(_with_positions(message))
+
+
+@dataclass(frozen=True)
+class Model:
+    """The contents of a model file, and what it predicts."""
+
+    content: bytes
+    labels: list[str]
+    multi_label: bool
+
+    @staticmethod
+    def read(file: str | os.PathLike[str]) -> "Model":
+        path = Path(file).expanduser().absolute()
+        content = path.read_bytes()
+        description = json.loads(_run(["inspect", str(path), "--json"]).stdout)
+        return Model(content, description["labels"], description.get("multiLabel", False))
+
+
+@dataclass(frozen=True)
+class TrainedTopic:
+    """The result of train_topic, which can be passed as the option ``model``.
+
+    Attributes:
+        path: The model file.
+        summary: How many articles of each kind the filter got right in cross-validation.
+    """
+
+    path: Path
+    summary: str
+
+    def __fspath__(self) -> str:
+        return str(self.path)
+
+
+def train_topic(
+    texts: Iterable[str | None],
+    labels: Iterable[Any],
+    output: str | os.PathLike[str],
+    *,
+    topic: str | None = None,
+    titles: Iterable[str | None] | None = None,
+    recall: float | None = None,
+    model: str | os.PathLike[str] | None = None,
+    vectors: str | os.PathLike[str] | None = None,
+    seed: int | None = None,
+) -> TrainedTopic:
+    """Trains a model that keeps articles on your own topic instead of geopolitics, and still removes boilerplate.
+
+    Args:
+        texts: Whole articles: at least five on the topic and five on others, and better twenty of each.
+        labels: For each article, whether it is on the topic, or a label to compare with the topic.
+        output: The model file to write.
+        topic: The name of the topic and, unless the labels are True or False, the label of its articles.
+        titles: The titles of the articles.
+        recall: The fraction of on-topic articles to aim to keep; 0.99 by default.
+        model: The model that removes the boilerplate; the built-in one by default.
+        vectors: A word2vec or fastText text file to use instead of the built-in vectors.
+        seed: The random seed; 1 by default.
+    """
+    targets = _labels.read(labels)
+    on_topic = _on_topic_class(targets, topic)
+    names = ["on-topic" if on_topic in row else "off-topic" for row in targets.rows]
+    path = Path(output).expanduser().absolute()
+    options = {"output": path, "topic": topic, "recall": recall, "model": model, "vectors": vectors, "seed": seed}
+    result = _run(["train-topic", "-", "--from=jsonl", *flags(options)], _examples(texts, names, titles))
+    result.warn_about_skipped_texts()
+    return TrainedTopic(path, result.summary.replace(" (-, label on-topic)", ""))
+
+
+def _on_topic_class(targets: _labels.Targets, topic: str | None) -> int:
+    if topic in targets.classes:
+        return targets.classes.index(topic)
+    if targets.form == "single" and targets.classes == [False, True]:
+        return 1
+    found = ", ".join(map(repr, targets.classes[:20]))
+    raise ValueError(f"the labels are {found} and topic is {topic!r} (expected False and True, or a label as topic)")
+
+
+def train_classifier(
+    texts: Sequence[object], targets: _labels.Targets, options: Mapping[str, object]
+) -> tuple[Model, list[str], str]:
+    """Returns a model that keeps all classes apart, the name of each class in it, and the training summary."""
+    names = _labels.Names(targets.classes)
+    used = {index for row in targets.rows for index in row}
+    while True:
+        try:
+            model, output = _train(texts, targets, names.names, options)
+        except ProcessError:
+            if names.alias(names.doubtful()):
+                continue
+            raise
+        names.adopt(model.labels)
+        lost = sorted(index for index in used if names.names[index] not in model.labels)
+        if not names.alias(lost):
+            break
+    output.warn_about_skipped_texts()
+    if lost:
+        warn(
+            f"no text remains for the labels {[targets.classes[index] for index in lost]}, so they are never predicted"
+        )
+    return model, names.names, output.summary
+
+
+def _train(
+    texts: Sequence[object], targets: _labels.Targets, names: Sequence[str], options: Mapping[str, object]
+) -> tuple[Model, Output]:
+    arguments = ["train", "-", "--from=jsonl", "--na-is-label", *flags(options)]
+    labels: list[object]
+    if targets.form == "single":
+        labels = [names[index] for [index] in targets.rows]
+    else:
+        labels = [[names[index] for index in row] for row in targets.rows]
+        arguments.append("--multi-label")
+    with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
+        file = Path(folder, "model.psm")
+        output = _run([*arguments, f"--output={file}"], _examples(texts, labels))
+        return Model.read(file), output
+
+
+def _examples(texts: Iterable[object], labels: Iterable[object], titles: Iterable[object] | None = None) -> bytes:
+    lines = []
+    for position, (text, label, title) in enumerate(_batches.rows(texts, labels=labels, titles=titles)):
+        try:
+            lines.append(_records.line({**_records.fields(text, title=title), "label": label}))
+        except RecordError as error:
+            raise RecordError(f"text at position {position}: {error}") from None
+    return b"".join(lines)
+
+
+def _run(arguments: Sequence[str], stdin: bytes = b"") -> Output:
+    """Runs a command to its end. An exception such as KeyboardInterrupt kills the process."""
+    with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
+        command = _java.command(_java.portable(arguments, Path(folder)))
+        with _java.start(command, stderr=subprocess.PIPE) as process:
+            try:
+                stdout, stderr = process.communicate(stdin)
+            finally:
+                process.kill()
+                process.wait()
+    output = Output(stdout.decode(errors="replace"), _PROGRESS.sub("", stderr.decode(errors="replace")))
+    if process.returncode != 0:
+        raise _java.failure(process.returncode, _with_positions(output.stderr or output.stdout).strip())
+    return output
+
+
+def _with_positions(message: str) -> str:
+    """Replaces line numbers of the training data, which count from 1, with positions in the caller's texts."""
+    return re.sub(r"standard input:(\d+)", lambda place: f"position {int(place[1]) - 1}", message)
