@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.ArticleIO;
 
-/** Compiles and runs the examples in docs/guides/library.md against the installed jars. */
+/** Compiles and runs the Java examples in the guides against the installed jars. */
 class LibraryExamplesTest {
     private static final Path ROOT = Path.of(System.getProperty("parasift.root"));
     private static final String SPAM = "Sign up for our newsletter";
@@ -44,12 +44,7 @@ class LibraryExamplesTest {
 
     @Test
     void trainsAModel() throws Exception {
-        Path seeds = Files.createDirectory(folder.resolve("seeds"));
-        try (Stream<Path> files = Files.list(ROOT.resolve("seeds"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, seeds.resolve(file.getFileName()));
-            }
-        }
+        copyFolder("seeds");
         assertEquals(List.of("[on-topic, spam]"), run("Train a model"));
         ParagraphClassifier trained = ParagraphClassifier.load(folder.resolve("model.psm"));
         assertEquals(List.of("on-topic", "spam"), trained.model().labels());
@@ -67,6 +62,18 @@ class LibraryExamplesTest {
     }
 
     @Test
+    void trainsAClassifierWithOneLabelPerText() throws Exception {
+        copyFolder("docs/examples");
+        assertEquals(List.of("1.0", "sport"), run("text-classification.md", "One label in Java"));
+    }
+
+    @Test
+    void trainsAClassifierWithSeveralLabelsPerText() throws Exception {
+        copyFolder("docs/examples");
+        assertEquals(List.of("94", "[weather, farming]"), run("text-classification.md", "Several labels in Java"));
+    }
+
+    @Test
     void resolvedXGBoostHasArmLibraries() {
         assertNotNull(getClass().getResource("/lib/macos/aarch64/libxgboost4j.dylib"));
     }
@@ -77,10 +84,23 @@ class LibraryExamplesTest {
         assertTrue(ModuleFinder.of(jar).find("org.parasift.io").isPresent());
     }
 
-    /** Runs the first Java block under a heading and returns the non-blank lines it prints. */
+    private void copyFolder(String name) throws Exception {
+        Path copy = Files.createDirectories(folder.resolve(name));
+        try (Stream<Path> files = Files.list(ROOT.resolve(name))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+    }
+
     private List<String> run(String heading) throws Exception {
+        return run("library.md", heading);
+    }
+
+    /** Runs the first Java block under a heading of a guide and returns the non-blank lines it prints. */
+    private List<String> run(String guide, String heading) throws Exception {
         Matcher example = Pattern.compile("(?s)## " + heading + "\n.*?```java\n((?:import [^\n]*\n)*)(.*?)```")
-                .matcher(Files.readString(ROOT.resolve("docs/guides/library.md")));
+                .matcher(Files.readString(ROOT.resolve("docs/guides").resolve(guide)));
         assertTrue(example.find(), "no example under the heading " + heading);
         Path source = Files.writeString(folder.resolve("Example.java"), """
                 %s
