@@ -40,10 +40,10 @@ final class DocFiles {
                 }
             }
         }
-        Path examples = Files.createDirectories(here.resolve("docs/examples"));
+        Path docExamples = Files.createDirectories(here.resolve("docs/examples"));
         try (Stream<Path> files = Files.list(Run.PROJECT.resolve("docs/examples"))) {
             for (Path file : files.toList()) {
-                Files.copy(file, examples.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+                Files.copy(file, docExamples.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         Path crawl = Files.createDirectory(here.resolve("crawl"));
