@@ -107,7 +107,7 @@ class DocCommandsIT {
         if (command.shown().isEmpty()) {
             assertThat(code).as("%s%n%s", command, Files.readString(err)).isZero();
         } else {
-            String[] parts = String.join("\n", command.shown()).strip().split("…");
+            String[] parts = String.join("\n", command.shown()).strip().split("…", -1);
             assertThat(Files.readString(out).strip())
                     .as("%s%n%s", command, Files.readString(err))
                     .matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining("(?s:.*)")));
