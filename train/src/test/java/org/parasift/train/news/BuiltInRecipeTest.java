@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.train.corpus.Hashes;
+import org.parasift.train.internal.settings.Settings;
 
 /** A change to the recipe or to a label requires retraining the built-in model. */
 class BuiltInRecipeTest {
@@ -19,6 +20,8 @@ class BuiltInRecipeTest {
     void theBuiltInModelIsOfThisRecipeAndTheseLabels() throws IOException {
         Map<String, String> manifest = ParagraphClassifier.builtIn().model().manifest();
         assertThat(manifest).containsEntry("settings", NewsSettings.BUILT_IN.toString());
+        assertThat(manifest)
+                .containsAllEntriesOf(Settings.defaults().without("markup").manifest());
         LabelFiles files = LabelFiles.in(LABELS);
         TreeMap<String, String> hashes = new TreeMap<>();
         for (Path file : files.paragraphs()) {
