@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
+import org.parasift.bench.internal.TextForm;
 import org.parasift.bench.model.TribuoPipeline;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Programs;
@@ -122,7 +123,7 @@ public final class FewLabelsRun {
             if (!row.label().equals("borderline")) {
                 Article article = Article.of(
                         row.article().id(),
-                        List.of(TextDataset.oneLine(row.metadata().title() + " " + row.text())));
+                        List.of(TextForm.UNCHANGED.of(row.metadata().title() + " " + row.text())));
                 rows.add(
                         row.in(article).labelled(row.label().equals("other") ? row.kind() : row.label(), "", Sure.YES));
             }
@@ -175,8 +176,8 @@ public final class FewLabelsRun {
         systems.put("Parasift, settings for large data", fixed(TrainRun.usualRecipe(true), TrainerSpec.USUAL));
         systems.put("Tribuo text pipeline", FewLabelsRun::tribuo);
         if (Programs.isInstalled("fasttext")) {
-            TunedCompetitor fastText = new TunedCompetitor.Peer(
-                    "fastText", Competitor::fastText, TunedCompetitor.TextForm.FASTTEXT, List.of(FASTTEXT));
+            TunedCompetitor fastText =
+                    new TunedCompetitor.Peer("fastText", Competitor::fastText, TextForm.FASTTEXT, List.of(FASTTEXT));
             systems.put(
                     fastText.name(),
                     draw -> fastText.run(draw, folder, progress).get(0).right());
@@ -205,7 +206,7 @@ public final class FewLabelsRun {
     /** Uses lower-case unigrams and Tribuo's default logistic regression. */
     private static long tribuo(TextDataset draw) {
         TribuoPipeline pipeline = new TribuoPipeline(new UniversalTokenizer(), 1);
-        UnaryOperator<String> form = TunedCompetitor.TextForm.LOWER_CASE::of;
+        UnaryOperator<String> form = TextForm.LOWER_CASE::of;
         List<LabelledText> texts = TextDataset.forTraining(draw.train().counted(), form);
         var model = pipeline.train(texts, new LogisticRegressionTrainer());
         return draw.test().counted().stream()

@@ -3,9 +3,7 @@ package org.parasift.bench.accuracy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.train.corpus.Corpus;
@@ -17,8 +15,6 @@ import org.parasift.train.corpus.Split;
 /** A set of labelled texts in two parts. The test part is used only after all settings are chosen. */
 record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
     private static final int FIFTHS = 5;
-    private static final Pattern SPACE = Pattern.compile("[\\s\\p{Cntrl}\\p{Z}]+");
-    private static final Pattern PUNCTUATION = Pattern.compile("([.!?,'/()\":;<>=*|-])");
 
     /** Reads the files {@code NAME-train.csv} and {@code NAME-test.csv}. */
     static TextDataset read(Path folder, String name) throws IOException {
@@ -31,15 +27,6 @@ record TextDataset(String name, Path trainFile, Corpus train, Corpus test) {
     /** Returns the five folds that {@code parasift train} uses. */
     Split fifths() {
         return Split.byText(train, FIFTHS, 1);
-    }
-
-    /** Lower-cases a text and splits off punctuation, as in fastText's tutorial. */
-    static String forFastText(String text) {
-        return oneLine(PUNCTUATION.matcher(text.toLowerCase(Locale.ROOT)).replaceAll(" $1 "));
-    }
-
-    static String oneLine(String text) {
-        return SPACE.matcher(text).replaceAll(" ").strip();
     }
 
     /** Preprocesses and shuffles training rows. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.parasift.bench.internal.TextForm;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Competitor.Inputs;
 import org.parasift.bench.process.ProcessRun;
@@ -83,27 +84,6 @@ sealed interface TunedCompetitor {
         }
     }
 
-    /** The preprocessing of the texts for a baseline. */
-    enum TextForm {
-        UNCHANGED("texts unchanged"),
-        LOWER_CASE("lower case"),
-        FASTTEXT("lower case, punctuation split off");
-
-        private final String description;
-
-        TextForm(String description) {
-            this.description = description;
-        }
-
-        String of(String text) {
-            return switch (this) {
-                case UNCHANGED -> TextDataset.oneLine(text);
-                case LOWER_CASE -> TextDataset.oneLine(text.toLowerCase(Locale.ROOT));
-                case FASTTEXT -> TextDataset.forFastText(text) + " ."; // a text without a known word would get no line
-            };
-        }
-    }
-
     /**
      * An external baseline. Each setting is validated on a fifth of the training rows, and the best is trained on all.
      *
@@ -143,7 +123,7 @@ sealed interface TunedCompetitor {
                     ask(best, folder, texts.train().counted(), texts.test().counted());
             return List.of(new Result(
                     name,
-                    (best.isEmpty() ? "defaults" : best) + "; " + form.description,
+                    (best.isEmpty() ? "defaults" : best) + "; " + form.description(),
                     grid.size() > 1 ? grid.size() + " settings, validated on a fifth of the training rows" : "none",
                     answers.right,
                     seconds + answers.cpuSeconds,

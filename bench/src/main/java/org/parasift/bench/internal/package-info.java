@@ -1,4 +1,4 @@
-/** Options for child JVMs; see {@link GarbageCollector}. Not public API. */
+/** Options for child JVMs and preprocessing for baselines. Not public API. */
 @NullMarked
 package org.parasift.bench.internal;
 
