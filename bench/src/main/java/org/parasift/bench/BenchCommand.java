@@ -35,6 +35,7 @@ import picocli.CommandLine.ScopeType;
             HtmlCommand.class,
             LabellingCommand.class,
             LearningCurveCommand.class,
+            MultiLabelCommand.class,
             PeersCommand.class,
             QualityCommand.class,
             RenderCommand.class,
