@@ -67,7 +67,9 @@ record Baseline(
             String name = "scikit-learn " + Files.readString(printed).strip();
             baselines.add(new Baseline(name, script, TextForm.UNCHANGED, margin -> margin, "", SCIKIT_LEARN_GRID));
         } catch (IOException e) {
-            say.accept("skipping scikit-learn: " + e.getMessage());
+            String message = String.valueOf(e.getMessage());
+            String lastLineOfTraceback = message.substring(message.lastIndexOf('\n') + 1);
+            say.accept("skipping scikit-learn: " + lastLineOfTraceback);
         } finally {
             Files.delete(printed);
         }
