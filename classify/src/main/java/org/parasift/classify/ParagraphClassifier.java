@@ -227,11 +227,16 @@ public final class ParagraphClassifier {
             analyzers.get().discard(); // so that benchmarks measure every call
         }
         SegmentTable table = analyze(article);
-        List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
-        for (Paragraph paragraph : article.paragraphs()) {
-            verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
+        try {
+            List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
+            for (Paragraph paragraph : article.paragraphs()) {
+                verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
+            }
+            return verdicts;
+        } catch (OutOfMemoryError e) {
+            analyzers.get().release(); // lets the caller continue with the next article
+            throw e;
         }
-        return verdicts;
     }
 
     /**

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.pipeline.Analyzer;
+import org.parasift.classify.internal.score.LanguageNeutralScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
+import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -131,6 +135,17 @@ class PassesTest {
             assertThat(filtered.get(i).scores.values())
                     .containsExactly(unfiltered.get(i).scores.values());
         }
+    }
+
+    @Test
+    void aShortArticleReleasesTheAnalysisOfALongerOne() {
+        Analyzer analyzer = ParagraphClassifier.builtIn().model().pipeline().analyzer();
+        Article spanish = ParagraphSplitter.split("a", OFF_TOPIC_SPANISH.repeat(2));
+        Segment last = analyzer.analyze(spanish, ArticleSettings.DEFAULT).get(3);
+        assertThat(last.scores.scorer()).isInstanceOf(LanguageNeutralScorer.class);
+        analyzer.analyze("Read more", ArticleSettings.DEFAULT);
+        assertThat(last.scores.scorer()).isInstanceOf(TextModelScorer.class);
+        assertThat(last.prediction.scores()).isSameAs(last.scores);
     }
 
     /** Wraps each line in a paragraph element, inside containers with the given class names. */

@@ -46,8 +46,12 @@ public final class Analyzer {
             textTable.reset(settings);
             scorer.text().open(article);
         }
-        passes.run(textTable);
-        cached = article;
+        try {
+            passes.run(textTable);
+            cached = article;
+        } finally {
+            releaseUnlessCached();
+        }
         return textTable;
     }
 
@@ -57,14 +61,31 @@ public final class Analyzer {
             return pageTable;
         }
         discard();
-        PageStory story = PageStory.of(page, model);
-        analyzeStory(story, settings);
-        Passes pagePasses = new PagePasses(page, story, textTable).with(passes.decision());
-        pageTable.reset(settings);
-        pagePasses.run(pageTable);
-        pagePasses.findTopic(pageTable);
-        cached = page;
+        try {
+            PageStory story = PageStory.of(page, model);
+            analyzeStory(story, settings);
+            Passes pagePasses = new PagePasses(page, story, textTable).with(passes.decision());
+            pageTable.reset(settings);
+            pagePasses.run(pageTable);
+            pagePasses.findTopic(pageTable);
+            cached = page;
+        } finally {
+            releaseUnlessCached();
+        }
         return pageTable;
+    }
+
+    /** Frees the rows of an analysis that failed, so that the caller can recover if it ran out of memory. */
+    private void releaseUnlessCached() {
+        if (cached == null) {
+            release();
+        }
+    }
+
+    /** Discards the cached result and frees its rows. */
+    public void release() {
+        discard();
+        textTable.reset(ArticleSettings.DEFAULT);
     }
 
     /** Most stories are read only for their topic, which saves running the text model. */
@@ -132,6 +153,7 @@ public final class Analyzer {
     /** Discards the cached result, so that the next call analyzes its input even if it is the same. */
     public void discard() {
         cached = null;
+        pageTable.reset(ArticleSettings.DEFAULT);
     }
 
     @SuppressWarnings("ReferenceEquality") // comparing the texts would cost more

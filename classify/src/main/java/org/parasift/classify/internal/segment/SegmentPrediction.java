@@ -51,6 +51,12 @@ public final class SegmentPrediction {
         label = mostProbableLabel();
     }
 
+    /** Drops the references to the last scores and topic, which may belong to another table. */
+    void release(SegmentScores own) {
+        scores = own;
+        topic = ArticleTopic.NONE;
+    }
+
     private int mostProbableLabel() {
         int best = 0;
         for (int i = 1; i < probabilities.length; i++) {

@@ -25,6 +25,11 @@ public final class SegmentScores {
         knowsFeatures = newScorer.score(newIndex, values);
     }
 
+    /** Drops the reference to the last scorer, which may hold the analysis of a whole article. */
+    void release(TextModelScorer permanent) {
+        scorer = permanent;
+    }
+
     /** Returns the scorer. */
     public SegmentScorer scorer() {
         return scorer;

@@ -2,7 +2,6 @@ package org.parasift.classify.internal.segment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.score.SegmentScorer;
@@ -15,12 +14,17 @@ import org.parasift.text.Paragraph;
  * communicate only through this table. It reuses its rows for the next article. Owned by one thread.
  */
 public final class SegmentTable {
+    /** The most rows that are kept for the next article. */
+    private static final int REUSED_ROWS = 4096;
+
+    private static final int[] NO_LINES = {};
+
     private final TextModelScorer textScorer;
     private final int labels;
     private final boolean modelFiltersTopic;
-    private final List<Segment> rows = new ArrayList<>();
+    private final ArrayList<Segment> rows = new ArrayList<>();
     private int size;
-    private int[] segmentOfLine = {};
+    private int[] segmentOfLine = NO_LINES;
     private int lines;
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
@@ -42,8 +46,18 @@ public final class SegmentTable {
         this.modelFiltersTopic = modelFiltersTopic;
     }
 
-    /** Empties the table for another article. */
+    /** Empties the table for another article, and releases everything that refers to the last one. */
     public void reset(ArticleSettings newSettings) {
+        if (rows.size() > REUSED_ROWS) {
+            rows.clear();
+            rows.trimToSize();
+            segmentOfLine = NO_LINES;
+        }
+        for (int i = 0; i < Math.min(size, rows.size()); i++) {
+            Segment segment = rows.get(i);
+            segment.scores.release(textScorer);
+            segment.prediction.release(segment.scores);
+        }
         settings = newSettings;
         size = 0;
         lines = 0;
