@@ -105,7 +105,7 @@ public final class FineTuner {
         base.manifest().forEach((key, value) -> {
             if (key.startsWith(HASH)) {
                 manifest.put(HASH + "base/" + key.substring(HASH.length()), value);
-            } else if (!key.equals(Evaluation.SKETCHES) && !key.equals("recipe")) {
+            } else if (!key.equals(Evaluation.SKETCHES) && !key.equals("recipe") && !key.startsWith("settings.")) {
                 manifest.put("base." + key, value);
             }
         });
