@@ -192,6 +192,10 @@ public final class MultiLabelRun {
     private static List<String> warnings(MultiLabelCorpus corpus) {
         List<String> warnings = new ArrayList<>();
         warnings.add("the thresholds were chosen on these folds, so the scores are optimistically biased.");
+        if (IntStream.range(0, corpus.size())
+                .allMatch(text -> corpus.labels(text).size() < 2)) {
+            warnings.add("no text has several labels. Put all labels of a text in one row, and see --label-separator.");
+        }
         int[] support = MultiLabelValidation.support(corpus);
         List<String> rare = IntStream.range(0, support.length)
                 .filter(label -> support[label] < FEW_TEXTS)

@@ -61,12 +61,32 @@ public final class MultiLabelCorpus {
             throw texts.invalid(
                     "paragraphs of articles", "one text per row, which --article-column \"\" selects in this file");
         }
+        requireNames(texts);
         List<List<String>> written = texts.counted().stream()
                 .map(row -> List.copyOf(SeveralLabels.split(row.label(), separator)))
                 .toList();
         MultiLabelCorpus corpus = new MultiLabelCorpus(texts, written);
         corpus.checkCells();
         return corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
+    }
+
+    /** Rejects lists that would give meaningless labels: lists of objects, and one 0 or 1 per label. */
+    private static void requireNames(Corpus texts) {
+        List<Example> rows = texts.counted();
+        // [0, 1] may name the labels 0 and 1, but a list of three values or with a repeated one cannot.
+        boolean allFlags = rows.stream().allMatch(row -> SeveralLabels.countFlags(row.label()) > 1);
+        for (Example row : rows) {
+            boolean flags = allFlags
+                    && SeveralLabels.countFlags(row.label())
+                            > SeveralLabels.split(row.label(), SEPARATOR).size();
+            if (flags || SeveralLabels.isNested(row.label())) {
+                throw new InputException(
+                        texts.file(),
+                        row.line(),
+                        (flags ? "one 0 or 1 per label, " : "a nested list, ") + quote(row.label()),
+                        "the names of the labels that apply, such as [\"grain\", \"trade\"]");
+            }
+        }
     }
 
     /** Reports texts without a label, and labels that look like several with another separator. */

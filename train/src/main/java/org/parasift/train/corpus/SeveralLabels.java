@@ -2,9 +2,11 @@ package org.parasift.train.corpus;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +28,13 @@ final class SeveralLabels {
     /** The group of {@link #QUOTED} that matches a string in double quotes. */
     private static final int DOUBLE_QUOTED = 2;
 
+    /** The group of {@link #ELEMENT} that matches a word without quotes. */
+    private static final int UNQUOTED = 4;
+
+    private static final Set<String> EMPTY_LISTS = Set.of("()", "set()", "c()", "character(0)");
+    private static final Set<String> NULLS = Set.of("None", "nan", "NaN", "null", "NULL");
+    private static final Pattern NESTED = Pattern.compile("\\[\\s*+[\\[{]");
+    private static final Pattern FLAG = Pattern.compile("(?i)[01](?:\\.0*+)?|true|false");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FAST_TEXT_PREFIX = "__label__";
 
@@ -78,10 +87,44 @@ final class SeveralLabels {
      * cell is split at the separator.
      */
     static Set<String> split(String cell, String separator) {
-        Stream<String> labels = list(cell).map(Set::stream).orElseGet(() -> separated(cell, separator));
+        Stream<String> labels = labelsOf(cell, separator);
         return labels.map(ParagraphSplitter::trim)
                 .filter(label -> !label.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
+    }
+
+    private static Stream<String> labelsOf(String cell, String separator) {
+        if (EMPTY_LISTS.contains(cell)) {
+            return Stream.empty();
+        }
+        Optional<String> contents = listContents(cell);
+        if (contents.isEmpty()) {
+            return separated(cell, separator);
+        }
+        List<String> labels = new ArrayList<>();
+        for (Matcher element = ELEMENT.matcher(contents.get()); element.find(); ) {
+            if (element.group(UNQUOTED) == null) {
+                labels.add(unescape(element));
+            } else {
+                separated(element.group(), separator)
+                        .filter(label -> !NULLS.contains(label.strip()))
+                        .forEach(labels::add);
+            }
+        }
+        return labels.stream();
+    }
+
+    /** Returns whether a cell is a list of objects or of lists, whose elements are not labels. */
+    static boolean isNested(String cell) {
+        return NESTED.matcher(cell).lookingAt();
+    }
+
+    /** Returns the number of flags in a cell such as {@code [0, 1, 1]}, or 0 for any other cell. */
+    static int countFlags(String cell) {
+        List<String> values = listContents(cell).stream()
+                .flatMap(contents -> Stream.of(contents.strip().split("[\\s,]++", -1)))
+                .toList();
+        return values.stream().allMatch(value -> FLAG.matcher(value).matches()) ? values.size() : 0;
     }
 
     private static Stream<String> separated(String cell, String separator) {
@@ -91,7 +134,7 @@ final class SeveralLabels {
 
     /** Returns whether a cell is written as a list. */
     static boolean isList(String cell) {
-        return list(cell).isPresent();
+        return listContents(cell).isPresent();
     }
 
     /** Returns the distinct elements of a list. One bare word in brackets, such as {@code [deleted]}, is not a list. */
@@ -101,15 +144,19 @@ final class SeveralLabels {
     }
 
     private static Optional<Set<String>> list(String cell) {
+        return listContents(cell).map(contents -> {
+            Set<String> elements = new LinkedHashSet<>();
+            for (Matcher element = ELEMENT.matcher(contents); element.find(); ) {
+                elements.add(unescape(element).strip());
+            }
+            return elements;
+        });
+    }
+
+    /** Returns the text between the brackets of a list. */
+    private static Optional<String> listContents(String cell) {
         Matcher list = cell.isEmpty() || "[{(c".indexOf(cell.charAt(0)) < 0 ? null : LIST.matcher(cell);
-        if (list == null || !list.matches()) {
-            return Optional.empty();
-        }
-        Set<String> elements = new LinkedHashSet<>();
-        for (Matcher element = ELEMENT.matcher(matched(list)); element.find(); ) {
-            elements.add(unescape(element).strip());
-        }
-        return Optional.of(elements);
+        return list != null && list.matches() ? Optional.of(matched(list)) : Optional.empty();
     }
 
     /** Returns the text of an element, and decodes the escapes of JSON in one that has double quotes. */

@@ -36,6 +36,11 @@ class MultiLabelCorpusTest {
             ['grain', 'trade']               => grain|trade
             ['grain' 'trade']                => grain|trade
             {grain,trade}                    => grain|trade
+            [grain; trade]                   => grain|trade
+            ['grain', None, nan]             => grain
+            set()                            => ``
+            character(0)                     => ``
+            [0, 1]                           => 0|1
             {grain}                          => grain
             c("grain", "trade")              => grain|trade
             [3, 12]                          => 12|3
@@ -95,6 +100,17 @@ class MultiLabelCorpusTest {
                 .isInstanceOf(InputException.class)
                 .hasMessageContainingAll("t.csv:3", "'a|b'", "--label-separator");
         assertThat(read("t.csv", table, "|").labels()).containsExactly("a", "b");
+    }
+
+    @Test
+    void listsThatDoNotNameLabelsAreRefused() {
+        assertThatThrownBy(() -> read("t.csv", "text,label\none,[0 1]\ntwo,[1 1]\n", ";"))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("t.csv:3", "one 0 or 1 per label");
+        assertThatThrownBy(() -> read(
+                        "t.jsonl", "{\"text\": \"one\", \"label\": [{\"name\": \"a\"}, {\"name\": \"b\"}]}\n", ";"))
+                .isInstanceOf(InputException.class)
+                .hasMessageContainingAll("t.jsonl:1", "a nested list");
     }
 
     @Test

@@ -120,9 +120,10 @@ public final class MultiLabelModel {
         return calibration.apply(Logistic.of(score));
     }
 
-    /** Returns the indices of the predicted labels. A text without a known feature is not forced to have one. */
+    /** Returns the indices of the predicted labels. A text without a known feature gets none. */
     public int[] select(double[] scores) {
-        return (weights.areBiases(scores) ? new LabelRule(rule.threshold(), false) : rule).select(scores);
+        boolean noEvidence = weights.size() > 0 && weights.areBiases(scores);
+        return noEvidence ? new int[0] : rule.select(scores);
     }
 
     /** Returns the terms that sum exactly to one label's score, starting with the bias. */
