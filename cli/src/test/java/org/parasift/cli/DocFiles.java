@@ -170,6 +170,8 @@ final class DocFiles {
         for (String name : List.of("text-news", "html/html-more", "topics/multi-pool")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
+        Files.copy(Run.PROJECT.resolve("docs/examples/tags.csv"), folder.resolve("reuters-train.csv"));
+        Files.copy(Run.PROJECT.resolve("docs/examples/tags-test.csv"), folder.resolve("reuters-test.csv"));
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
             Files.writeString(folder.resolve(name + ".csv"), table(random, false, 12));
         }

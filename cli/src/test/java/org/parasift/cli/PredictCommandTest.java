@@ -129,6 +129,42 @@ class PredictCommandTest {
     }
 
     @Test
+    void aRowWithoutValuesKeepsItsPlace() {
+        assertThat(predict("id,text\n1,a goal\n,\n\n3,a treaty\n", "--from", "csv")
+                        .out()
+                        .lines()
+                        .map(line -> line.split(",", -1)[0]))
+                .containsExactly("id", "1", "", "3");
+        assertThat(predict("text\na goal\n\n\na treaty\n\n", "--from", "csv")
+                        .out()
+                        .lines()
+                        .map(line -> line.split(",", -1)[0]))
+                .containsExactly("text", "a goal", "", "", "a treaty");
+    }
+
+    @Test
+    void aNullInAJsonArrayCostsNoOtherRecord() {
+        Run run = predict(
+                "[null,{\"text\":\"a goal\"},null,{\"text\":\"a treaty\"},null]", "--from", "jsonl", "--to", "labels");
+        assertThat(run.out()).isEqualTo("ERROR\nsport\nERROR\nworld\nERROR\n");
+        assertThat(run.err()).doesNotContain("unclosed");
+    }
+
+    @Test
+    void aRecordWithoutATextKeepsItsFields() {
+        String input = "{\"id\":1,\"url\":\"u1\",\"text\":\"a goal\"}\n{\"id\":2,\"url\":\"u2\"}\n";
+        assertThat(predict(input, "--from", "jsonl").out()).endsWith("\n2,u2,,ERROR,\n");
+        assertThat(predict(input, "--to", "jsonl").out()).contains("{\"id\":2,\"url\":\"u2\",\"parasift\":");
+    }
+
+    @Test
+    void aTextFileOfSeveralLinesGetsAHint() {
+        Run run = predict("a goal\na team\n", "--to", "labels");
+        assertThat(run.out()).isEqualTo("sport\n");
+        assertThat(run.err()).contains("--from lines");
+    }
+
+    @Test
     void aTableWithoutRowsKeepsItsHeader() {
         assertThat(predict("id,text\n", "--from", "csv").out())
                 .isEqualTo("id,text,parasift_label,parasift_probability\n");

@@ -45,6 +45,7 @@ public final class ReadOptions implements Serializable {
         private @Nullable String encoding;
         private boolean columns;
         private boolean emptyRows;
+        private boolean blankRows;
         private long firstLine = 1;
 
         Values copy() {
@@ -285,6 +286,21 @@ public final class ReadOptions implements Serializable {
         return with(copy -> copy.emptyRows = emptyRows);
     }
 
+    /** {@return whether a table row without any value is a record, instead of being skipped} */
+    public boolean blankRows() {
+        return values.blankRows;
+    }
+
+    /**
+     * Returns a copy with the given {@link #blankRows()}.
+     *
+     * @param blankRows true to enable it
+     * @return the new options
+     */
+    public ReadOptions withBlankRows(boolean blankRows) {
+        return with(copy -> copy.blankRows = blankRows);
+    }
+
     /**
      * Returns options for reading part of a JSONL file, keeping all columns.
      *
@@ -330,6 +346,7 @@ public final class ReadOptions implements Serializable {
                 + paragraph() + ", joined=" + joined() + ", text=" + text() + ", id=" + id() + ", whole=" + whole()
                 + ", largestRecord=" + largestRecord() + ", largestRatio=" + largestRatio() + ", wholeRecords="
                 + wholeRecords() + ", encoding=" + encoding() + ", columns=" + columns() + ", firstLine=" + firstLine()
+                + (blankRows() ? ", blankRows" : "")
                 + (emptyRows() ? ", emptyRows]" : "]");
     }
 }

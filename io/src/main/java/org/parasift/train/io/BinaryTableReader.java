@@ -106,6 +106,7 @@ final class BinaryTableReader extends DataReader {
             }
             try {
                 Table found = new Table(sheet, suffix, TypedRows.cells(head.get(best)), best > 0);
+                found.lastRow = head.get(best).number();
                 for (int i = head.size() - 1; i > best; i--) {
                     ahead.push(head.get(i));
                 }
@@ -158,6 +159,9 @@ final class BinaryTableReader extends DataReader {
         final ArticleFields layout;
         final RowSampler sampler;
 
+        /** The number of the last row of a sheet that was returned, or of the header. */
+        long lastRow;
+
         /** {@code suffix} follows the file name in messages. */
         Table(String sheet, String suffix, List<String> names, boolean belowTitle) {
             this.sheet = sheet;
@@ -170,6 +174,11 @@ final class BinaryTableReader extends DataReader {
 
         private @Nullable Entry read() throws IOException {
             for (Row row = take(sheet); row != null; row = take(sheet)) {
+                if (blankRows && !sheet.isEmpty() && row.number() > lastRow + 1) {
+                    ahead.push(row);
+                    return blankEntry(header, ++number, ++lastRow);
+                }
+                lastRow = row.number();
                 List<String> cells = TypedRows.cells(row);
                 if (!cells.equals(header.names())) {
                     return record(row, cells);
@@ -206,6 +215,11 @@ final class BinaryTableReader extends DataReader {
                     : binary ? "bytes that are not text (expected UTF-8)" : "";
             Map<Field, String> values = columns.values(cells::get, false, line);
             columns.check(values, cells::get, line);
+            // Unlike a sheet, Parquet tells a missing label from an empty one.
+            int label = header.names().indexOf(columns.names().getOrDefault(Field.LABEL, ""));
+            if (sheet.isEmpty() && label >= 0 && literals.get(label).equals("null")) {
+                values.remove(Field.LABEL);
+            }
             return new Entry(new DataRecord(line, ++number, values, wrong, Optional.empty(), ""), Optional.of(all));
         }
     }

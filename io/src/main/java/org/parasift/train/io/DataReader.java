@@ -3,6 +3,9 @@ package org.parasift.train.io;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.Charset;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,8 @@ public abstract class DataReader implements Closeable {
 
     /** Waits briefly for input, and returns true if none came. */
     BooleanSupplier stalled = () -> false;
+
+    boolean blankRows;
 
     DataReader(ByteWindow window, RecordOptions options) {
         this(window, options, new Notices());
@@ -101,5 +106,18 @@ public abstract class DataReader implements Closeable {
     @Override
     public void close() throws IOException {
         window.close();
+    }
+
+    /** Sets whether a table row without any value is a record. Blank lines after the last row never are. */
+    public DataReader withBlankRows(boolean kept) {
+        blankRows = kept;
+        return this;
+    }
+
+    /** Creates the record of a table row that has no values. */
+    static RowSampler.Entry blankEntry(TableRow.Header header, long number, long line) {
+        TableRow row = new TableRow(header, Collections.nCopies(header.names().size(), ""), List.of(), "");
+        return new RowSampler.Entry(
+                new DataRecord(line, number, Map.of(Field.TEXT, ""), "", Optional.empty(), ""), Optional.of(row));
     }
 }

@@ -22,6 +22,8 @@ final class JsonSplitter {
     /** Precedes each object in a JSON text sequence (RFC 7464). */
     private static final byte RECORD_SEPARATOR = 0x1E;
 
+    private static final String NULL = "null";
+
     /** The result of {@link #advance}. */
     enum Piece {
         /** An object, or a line without one. */
@@ -67,6 +69,11 @@ final class JsonSplitter {
         pieceLine = line;
         if (window.size() == 0) {
             return Piece.END;
+        }
+        if (depth > 0 && isNull(0)) {
+            size = NULL.length();
+            objectSize = size;
+            return Piece.OBJECT;
         }
         JsonScanner scanner = new JsonScanner();
         int end = JsonScanner.MORE;
@@ -124,7 +131,7 @@ final class JsonSplitter {
                 depth--;
             } else if (b == '[') {
                 bracket = opened++ == 0 ? at : bracket;
-            } else if (opened > 0 && (b == '{' || b == ']')) {
+            } else if (opened > 0 && (b == '{' || b == ']' || isNull(at))) {
                 depth += opened;
                 opened = 0;
                 continue;
@@ -146,6 +153,16 @@ final class JsonSplitter {
         }
         pass(window.size());
         depth = 0;
+    }
+
+    /** Tests for a null in an array of objects. It is a failed record of its own, so that the rest of its line is read. */
+    private boolean isNull(int at) throws IOException {
+        if (window.bytes()[window.start() + at] != 'n') {
+            return false;
+        }
+        while (window.size() < at + NULL.length() && window.fill()) {}
+        int from = window.start() + at;
+        return window.raw(from, Math.min(from + NULL.length(), window.end())).equals(NULL);
     }
 
     private static boolean isBlank(byte b) {

@@ -39,6 +39,9 @@ public final class TableReader extends DataReader {
     private final RowSampler sampler;
     private boolean begun;
 
+    /** The blank lines of a single-column table that become records if another row follows them. */
+    private long blankLines;
+
     /** Reads decompressed bytes up to the header. Throws {@link MalformedDataException} if it names no text column. */
     public TableReader(InputStream in, RecordOptions options) throws IOException {
         this(new ByteWindow(in, options.encoding()), options);
@@ -110,6 +113,9 @@ public final class TableReader extends DataReader {
             if (!split()) {
                 return window.size() == 0 ? null : tooLarge();
             }
+            if (blankLines > 0 && !isEmpty()) {
+                return blankEntry(layout, ++number, line - blankLines--);
+            }
             long begin = line;
             line += row.hasSeveralLines() ? TextDecoder.lines(window.bytes(), window.start(), row.next()) : 1;
             if (row.end() - window.start() > options.largest()) {
@@ -118,7 +124,9 @@ public final class TableReader extends DataReader {
             }
             if (isHeader()) {
                 notices.add(TableColumns.REPEATED_HEADER, place(begin));
-            } else if (!isEmpty()) {
+            } else if (blankRows && width == 1 && isEmpty()) {
+                blankLines++;
+            } else if (!isEmpty() || (blankRows && row.count() == width && !isLine())) {
                 String wrong = wrongCount();
                 return record(begin, wrong, row.count() - (wrong.isEmpty() ? 0 : 1));
             }

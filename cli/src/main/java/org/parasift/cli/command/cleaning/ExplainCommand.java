@@ -95,6 +95,8 @@ public final class ExplainCommand extends BaseCommand {
     private static final int MANY_RECORDS = 10;
 
     private final Context context = new Context();
+    private final SplitRows splitRows = new SplitRows();
+    private List<String> modelLabels = List.of();
 
     @Override
     protected void run() throws IOException {
@@ -103,6 +105,7 @@ public final class ExplainCommand extends BaseCommand {
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
         output.write(
                 console, ids.isEmpty() ? out -> explainAll(explainer, out) : out -> explainSelected(explainer, out));
+        splitRows.warn(console, modelLabels);
     }
 
     private Function<Document.Text, String> paragraphExplainer() throws IOException {
@@ -110,6 +113,7 @@ public final class ExplainCommand extends BaseCommand {
         Model read = model.read(console);
         MarkupChoice pages = markup.read(model, read);
         input.readFor(read);
+        modelLabels = read.labels();
         ParagraphClassifier classifier = pages.applyTo(ParagraphClassifier.of(read));
         return text -> explained(text, classifier);
     }
@@ -131,7 +135,10 @@ public final class ExplainCommand extends BaseCommand {
         Function<Document, String> explain = document ->
                 document instanceof Document.Text text ? explainer.apply(text) : document.id() + ": not explained\n\n";
         DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile());
-        exitCode = run.run(explain, (document, text) -> out.write(text));
+        exitCode = run.run(explain, (document, text) -> {
+            splitRows.add(document);
+            out.write(text);
+        });
         if (run.records() > MANY_RECORDS) {
             console.complain("the input has " + Figures.grouped(run.records()) + " records; use --id to select one");
         }
@@ -152,6 +159,7 @@ public final class ExplainCommand extends BaseCommand {
                 }
                 missing.remove(id);
                 if (document instanceof Document.Text text) {
+                    splitRows.add(text);
                     out.write(explainer.apply(text));
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());

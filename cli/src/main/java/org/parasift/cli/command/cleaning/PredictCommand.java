@@ -13,10 +13,12 @@ import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.Rescue;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.io.Notices;
 import picocli.CommandLine.Command;
@@ -76,7 +78,7 @@ public final class PredictCommand extends BaseCommand {
     @Option(names = "--resume", description = "Continue an interrupted run without losing or repeating a record.")
     private boolean resume;
 
-    private final Notices blankTexts = new Notices();
+    private final Notices notices = new Notices();
 
     @Override
     protected void run() throws IOException {
@@ -115,10 +117,8 @@ public final class PredictCommand extends BaseCommand {
         exitCode = run.run(document -> record(document, predictor, rows), new DocumentRun.Sink<Supplier<String>>() {
             @Override
             public void write(Document document, Supplier<String> record) throws IOException {
-                if (document instanceof Document.Text text
-                        && text.article().paragraphs().isEmpty()) {
-                    String place = InputFiles.shown(text.origin().file()) + " (id " + text.id() + ")";
-                    blankTexts.add("a blank text, so the prediction has no evidence", place);
+                if (document instanceof Document.Text text) {
+                    note(text);
                 }
                 out.write(array.next(record.get()));
             }
@@ -130,12 +130,29 @@ public final class PredictCommand extends BaseCommand {
 
             @Override
             public void end(Documents documents) throws IOException {
+                documents
+                        .header()
+                        .flatMap(rows::staleColumn)
+                        .ifPresent(column -> console.complain("columns such as " + InputException.quote(column)
+                                + " are from an earlier run and unchanged"));
                 out.write(rows.end(documents.header()) + array.end());
             }
         });
         out.flush();
-        console.tell(blankTexts, 0);
+        console.tell(notices, 0);
         run.sum();
+    }
+
+    /** Collects the warnings about a text. */
+    private void note(Document.Text text) {
+        String file = InputFiles.shown(text.origin().file());
+        if (text.article().paragraphs().isEmpty()) {
+            notices.add("a blank text, so the prediction has no evidence", file + " (id " + text.id() + ")");
+        }
+        boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
+        if (guessedText && text.article().text().contains("\n")) {
+            notices.add("the whole file is one text; for one text per line, add --from lines", file);
+        }
     }
 
     /** Predicts on a worker thread. A table row is formatted later, in input order. */

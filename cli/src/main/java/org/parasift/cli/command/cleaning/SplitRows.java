@@ -4,8 +4,9 @@ import java.util.List;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.read.InputFiles;
 
-/** Counts the table rows and JSON records that {@code classify} splits into several paragraphs. Not thread-safe. */
+/** Counts the table rows and JSON records that a command splits into several paragraphs. Not thread-safe. */
 final class SplitRows {
     private long rows;
     private String first = "";
@@ -15,7 +16,7 @@ final class SplitRows {
         if (document instanceof Document.Text text
                 && isRow(text)
                 && text.article().paragraphs().size() > 1) {
-            first = rows == 0 ? text.id() : first;
+            first = rows == 0 ? InputFiles.shown(text.origin().file()) + " (id " + text.id() + ")" : first;
             rows++;
         }
     }

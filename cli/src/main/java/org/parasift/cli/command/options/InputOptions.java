@@ -52,7 +52,7 @@ public final class InputOptions extends ArticleOptions {
     public ReadOptions readOptions() {
         ReadOptions options =
                 super.readOptions().withLargestRatio(Math.max(1, largestRatio)).withEmptyRows(emptyRows);
-        return onePerRecord ? options.withWhole(true).withArticle("") : options;
+        return onePerRecord ? options.withWhole(true).withArticle("").withBlankRows(true) : options;
     }
 
     /** Returns the number of threads, at least 1. */

@@ -49,7 +49,8 @@ public final class DocumentReaders {
         boolean direct = pipe && content instanceof LookAhead && !encoding.isTranscoded();
         BooleanSupplier stalled = () -> direct && Pipe.isStalled(in);
         RecordOptions how = options.ofRecords(InputFiles.shown(name), format == Format.JSONL && !options.joined());
-        Function<DataReader, Records> records = reader -> new Records(reader, name, partition, format, options);
+        Function<DataReader, Records> records =
+                reader -> new Records(reader.withBlankRows(options.blankRows()), name, partition, format, options);
         return switch (format) {
             case TEXT, HTML, XML, MHTML -> new FileArticles(in, name, format, options);
             case LINES -> new Lines(LineBatches.over(in, name, options), name, options);

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
@@ -48,8 +49,8 @@ final class CleanedTable {
 
     private long next;
 
-    /** The results of the placeholder rows that wait for the header. */
-    private final List<List<String>> earlyPlaceholders = new ArrayList<>();
+    /** The placeholder rows that wait for the header. */
+    private final List<Supplier<String>> earlyPlaceholders = new ArrayList<>();
 
     /** Creates an empty table that appends the named result columns, or overwrites them if the input has them. */
     CleanedTable(boolean tabs, List<String> resultNames, boolean safe) {
@@ -149,7 +150,7 @@ final class CleanedTable {
         keys = header.keys();
         separator = tabs ? '\t' : fromTsv ? ',' : first.separator();
         StringBuilder lines = new StringBuilder(first.byteOrderMark() + format(names, resultNames));
-        earlyPlaceholders.forEach(results -> lines.append(placeholder(results)));
+        earlyPlaceholders.forEach(row -> lines.append(row.get()));
         return lines.toString();
     }
 
@@ -180,15 +181,17 @@ final class CleanedTable {
     }
 
     /**
-     * Formats a row that has only results, for a record whose fields are unknown. Before the first row with fields it
-     * returns an empty string, and {@link #begin} writes the row after the header.
+     * Formats a record that is not a row, with those of its fields that the table has. Before the first row it returns
+     * an empty string, and {@link #begin} writes the record after the header.
      */
-    String placeholder(List<String> results) {
+    String placeholder(Map<String, String> fields, List<String> results) {
         if (header == null) {
-            earlyPlaceholders.add(results);
+            earlyPlaceholders.add(() -> placeholder(fields, results));
             return "";
         }
-        return format(new ArrayList<>(), results);
+        List<String> cells = new ArrayList<>();
+        keys.forEach(key -> cells.add(fields.getOrDefault(key, "")));
+        return format(cells, results);
     }
 
     /** Returns the length of the result columns at the end of an article's line, including their separators. */

@@ -94,11 +94,11 @@ public final class PredictedRows {
         if (table != null) {
             List<String> cells = new ArrayList<>(Collections.nCopies(columns.size(), ""));
             cells.set(0, PredictionRecords.ERROR);
-            return failure.rows().isEmpty() ? table.placeholder(cells) : lines(table, failure, failure.rows(), cells);
+            return failure.rows().isEmpty()
+                    ? table.placeholder(FailedFields.cells(failure), cells)
+                    : lines(table, failure, failure.rows(), cells);
         }
-        return options.form() == Form.LABELS
-                ? PredictionRecords.ERROR + "\n"
-                : JsonRecords.failed(failure.id(), failure.reason());
+        return options.form() == Form.LABELS ? PredictionRecords.ERROR + "\n" : FailedFields.json(failure);
     }
 
     /** Skips a record that an interrupted run wrote. */
@@ -119,6 +119,13 @@ public final class PredictedRows {
                 header.orElseGet(() ->
                         TableRow.of(new TreeMap<>(Map.of("id", "", "text", ""))).header()),
                 false);
+    }
+
+    /** Returns a probability column of the input that this output does not overwrite, if there is one. */
+    public Optional<String> staleColumn(TableRow.Header header) {
+        return header.names().stream()
+                .filter(name -> name.startsWith(PROBABILITY + "_") && !columns.contains(name))
+                .findFirst();
     }
 
     /** Formats labels as one line. */
