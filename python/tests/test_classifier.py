@@ -149,6 +149,7 @@ def test_label_arrays_keep_values_and_types(labels):
 
 
 @pytest.mark.parametrize("labels", [(1, "1", ("a", 2)), ("Sport", "sport", ""), ("a", "b", "a;b")])
+@pytest.mark.filterwarnings("ignore:.a;b. counts as one class")
 def test_labels_that_the_command_line_would_alter_stay_apart(labels, tmp_path):
     with quick().fit(TEXTS, relabelled(*labels)) as classifier:
         assert classifier.predict(NEW).tolist() == list(labels)
@@ -315,3 +316,13 @@ def test_train_topic_gives_a_model_for_cleaning(tmp_path):
 def test_train_topic_requires_the_label_of_the_topic(tmp_path):
     with pytest.raises(ValueError, match="'food', 'space', 'sport' and topic is 'spork'"):
         parasift.train_topic(TEXTS, LABELS, tmp_path / "own.psm", topic="spork")
+
+
+def test_cells_that_join_labels_are_not_taken_silently():
+    texts = about("sport", "food", count=6) * 2
+    cells = ["sport", "food", "sport;food"] * (len(texts) // 3)
+    with pytest.warns(UserWarning, match="'sport;food' counts as one class"):
+        TextClassifier(recipe="words").fit(texts, cells)
+    tagger = TextClassifier(recipe="words").fit(texts, [cell.split(";") for cell in cells])
+    with pytest.raises(ValueError, match="expected a list of labels"):
+        tagger.score(texts, cells)

@@ -99,12 +99,14 @@ class TextClassifier:
         _check_lengths(len(texts), targets)
         if targets.form == "single" and len(targets.classes) < 2:
             raise ValueError(f"y has the classes {targets.classes} (expected at least two)")
+        if targets.form == "single" and (combined := _labels.combined(targets.classes, targets.classes)):
+            warn(f"{combined!r} counts as one class; for several labels per text, pass a list for each")
         options = {name: getattr(self, name) for name in _parameters(TextClassifier)}
         model, names, summary = _training.train_classifier(texts, targets, options)
         return self._set_model(model.content, targets.form, targets.classes, names, summary)
 
     def predict(self, X: Iterable[str | None]) -> Any:
-        """Returns the labels of each text, in the form that fit was given. A blank text gets the model's prior."""
+        """Returns the labels of each text, in the form that fit was given. Blank texts get a prediction too."""
         fitted = self._require_fitted()
         rows = fitted.predicted_indices(_texts(X))
         if fitted.form == "single":
@@ -233,4 +235,9 @@ def _indices_in(fitted: _Fitted, targets: _labels.Targets) -> list[set[int | Non
     indices = {label: index for index, label in enumerate(fitted.classes)}
     if not any(label in indices for label in targets.classes) and any(str(c) in indices for c in targets.classes):
         raise ValueError(f"y has labels such as {targets.classes[0]!r}, but the classes of the model are strings")
+    if fitted.form == "indicator" and targets.classes and not any(label in indices for label in targets.classes):
+        raise ValueError(f"y has labels such as {targets.classes[0]!r} (expected a 0/1 matrix, as in fit)")
+    unknown = [label for label in targets.classes if label not in indices]
+    if fitted.form != "single" and (combined := _labels.combined(unknown, fitted.classes)):
+        raise ValueError(f"y has the label {combined!r} (expected a list of labels for each text)")
     return [{indices.get(targets.classes[index]) for index in row} for row in targets.rows]

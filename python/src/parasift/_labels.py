@@ -73,6 +73,14 @@ def _of_lists(form: Form, rows: Sequence[Sequence[Any]]) -> Targets:
     return Targets(form, classes, [sorted({indices[label] for label in row}) for row in rows])
 
 
+def combined(labels: Iterable[Any], known: Collection[Any]) -> str | None:
+    """Returns the first label that joins known labels with ';', as the cells of a multi-label table do."""
+    for label in labels:
+        if isinstance(label, str) and ";" in label and all(part.strip() in known for part in label.split(";")):
+            return label
+    return None
+
+
 def _sorted_if_possible(labels: list[Any]) -> list[Any]:
     try:
         return sorted(labels)
