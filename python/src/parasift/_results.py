@@ -60,7 +60,7 @@ class Cleaned:
         return self.text
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, init=False)
 class Paragraph:
     """The prediction for a paragraph. Equality compares the first four attributes.
 
@@ -83,6 +83,22 @@ class Paragraph:
     end: int = field(default=0, compare=False, kw_only=True)
     reason: str = field(default="", compare=False, kw_only=True)
     probabilities: dict[str, float] = field(default_factory=dict, compare=False, kw_only=True)
+
+    # The generated constructor would show "<factory>" as a default, which tools that parse signatures reject.
+    def __init__(
+        self,
+        text: str,
+        label: str,
+        probability: float,
+        decision: Literal["KEEP", "REVIEW", "DROP"],
+        *,
+        start: int = 0,
+        end: int = 0,
+        reason: str = "",
+        probabilities: dict[str, float] | None = None,
+    ) -> None:
+        vars(self).update(text=text, label=label, probability=probability, decision=decision)
+        vars(self).update(start=start, end=end, reason=reason, probabilities=probabilities or {})
 
     def __setstate__(self, state: dict[str, Any]) -> None:
         vars(self).update({"probabilities": {}, **state})  # pickles of version 0.3 have no probabilities
