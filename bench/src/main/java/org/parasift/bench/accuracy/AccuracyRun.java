@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.parasift.bench.accuracy.TunedCompetitor.Peer;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.accuracy.TunedCompetitor.TextForm;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Programs;
 import org.parasift.bench.report.ScoreReport;

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.accuracy.TunedCompetitor.TextForm;
 import org.parasift.bench.model.TribuoPipeline;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Programs;

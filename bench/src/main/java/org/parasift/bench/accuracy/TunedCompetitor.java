@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.internal.Preprocessing;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.process.Competitor.Inputs;
 import org.parasift.bench.process.ProcessRun;
@@ -84,6 +84,23 @@ sealed interface TunedCompetitor {
         }
     }
 
+    /** The {@link Preprocessing} of a {@link Peer}, under its released name. */
+    enum TextForm {
+        UNCHANGED(Preprocessing.UNCHANGED),
+        LOWER_CASE(Preprocessing.LOWER_CASE),
+        FASTTEXT(Preprocessing.FASTTEXT);
+
+        private final Preprocessing preprocessing;
+
+        TextForm(Preprocessing preprocessing) {
+            this.preprocessing = preprocessing;
+        }
+
+        String of(String text) {
+            return preprocessing.of(text);
+        }
+    }
+
     /**
      * An external baseline. Each setting is validated on a fifth of the training rows, and the best is trained on all.
      *
@@ -123,7 +140,7 @@ sealed interface TunedCompetitor {
                     ask(best, folder, texts.train().counted(), texts.test().counted());
             return List.of(new Result(
                     name,
-                    (best.isEmpty() ? "defaults" : best) + "; " + form.description(),
+                    (best.isEmpty() ? "defaults" : best) + "; " + form.preprocessing.description(),
                     grid.size() > 1 ? grid.size() + " settings, validated on a fifth of the training rows" : "none",
                     answers.right,
                     seconds + answers.cpuSeconds,

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.accuracy.TunedCompetitor.TextForm;
 import org.parasift.bench.process.Competitor;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.bench.report.TableValue;

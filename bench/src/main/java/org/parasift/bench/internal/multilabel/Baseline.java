@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleUnaryOperator;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.internal.Preprocessing;
 import org.parasift.bench.process.ProcessRun;
 import org.parasift.bench.process.Programs;
 
@@ -22,7 +22,7 @@ import org.parasift.bench.process.Programs;
 record Baseline(
         String name,
         List<String> program,
-        TextForm form,
+        Preprocessing form,
         DoubleUnaryOperator toMargin,
         String defaults,
         List<String> grid) {
@@ -65,7 +65,7 @@ record Baseline(
         try {
             ProcessRun.of(List.of("python3", "-c", "import sklearn; print(sklearn.__version__)"), printed);
             String name = "scikit-learn " + Files.readString(printed).strip();
-            baselines.add(new Baseline(name, script, TextForm.UNCHANGED, margin -> margin, "", SCIKIT_LEARN_GRID));
+            baselines.add(new Baseline(name, script, Preprocessing.UNCHANGED, margin -> margin, "", SCIKIT_LEARN_GRID));
         } catch (IOException e) {
             String message = String.valueOf(e.getMessage());
             String lastLineOfTraceback = message.substring(message.lastIndexOf('\n') + 1);
@@ -75,7 +75,12 @@ record Baseline(
         }
         if (Programs.isInstalled("fasttext")) {
             baselines.add(new Baseline(
-                    "fastText", List.of("fasttext"), TextForm.FASTTEXT, Baseline::margin, ONE_VS_ALL, FASTTEXT_GRID));
+                    "fastText",
+                    List.of("fasttext"),
+                    Preprocessing.FASTTEXT,
+                    Baseline::margin,
+                    ONE_VS_ALL,
+                    FASTTEXT_GRID));
         } else {
             say.accept("skipping fastText: fasttext is not on the PATH");
         }

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.internal.Preprocessing;
 import org.parasift.bench.process.ProcessRun;
 import org.parasift.bench.process.Programs;
 import org.parasift.bench.report.ScoreReport;
@@ -77,7 +77,7 @@ public final class MultiLabelBenchmark {
         Path printed = folder.resolve("printed");
         Path lines = Files.write(
                 folder.resolve("texts.txt"),
-                texts.stream().map(TextForm.UNCHANGED::of).toList());
+                texts.stream().map(Preprocessing.UNCHANGED::of).toList());
         List<String> train = List.of(program, "train", trainFile.toString(), "--multi-label", "-o", model.toString());
         List<String> predict = List.of(
                 program, "predict", lines.toString(), "-m", model.toString(), "--from", "lines", "--to", "labels");

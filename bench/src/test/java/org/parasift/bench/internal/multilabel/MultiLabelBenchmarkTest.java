@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.parasift.bench.internal.TextForm;
+import org.parasift.bench.internal.Preprocessing;
 import org.parasift.bench.report.ScoreReport;
 import org.parasift.train.corpus.MultiLabelCorpus;
 
@@ -87,7 +87,7 @@ class MultiLabelBenchmarkTest {
 
     private static Baseline baseline(String script) {
         List<String> program = List.of("sh", "-c", script, "sh");
-        return new Baseline("constant", program, TextForm.UNCHANGED, margin -> margin, OIL, List.of(OIL, GRAIN));
+        return new Baseline("constant", program, Preprocessing.UNCHANGED, margin -> margin, OIL, List.of(OIL, GRAIN));
     }
 
     private Path launcher() throws IOException {

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** The preprocessing of the texts for a baseline. Every form puts a text on one line. */
-public enum TextForm {
+public enum Preprocessing {
     UNCHANGED("texts unchanged"),
     LOWER_CASE("lower case"),
     /** The preprocessing in fastText's tutorial. */
@@ -15,7 +15,7 @@ public enum TextForm {
 
     private final String description;
 
-    TextForm(String description) {
+    Preprocessing(String description) {
         this.description = description;
     }
 
