@@ -253,9 +253,32 @@ public final class ArticleCleaner {
     }
 
     /**
-     * Selects the site for models that store recurring lines per site. This is cheap enough to call for each article.
+     * Moves the threshold at which a paragraph is removed. Lower values remove more boilerplate, and more story text. The
+     * topic filter is not affected.
      *
-     * @param site supplies the site name, or an empty string if it is unknown; called only if the model needs it
+     * @param probability the spam probability at or above which a paragraph is removed
+     * @return a cleaner with this threshold
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no label to drop
+     */
+    public ArticleCleaner dropThreshold(double probability) {
+        return with(own -> own.dropThreshold(probability));
+    }
+
+    /**
+     * Removes the lines that recur on an article's site, which you select with {@link #forSite}. Phrase rules take precedence.
+     *
+     * @param templates the templates, for example from {@link TemplateLearner}; they replace any in the model
+     * @return a cleaner that applies them
+     * @throws IllegalArgumentException unless the model {@linkplain Model#supportsTemplates() supports templates}
+     */
+    public ArticleCleaner withTemplates(SiteTemplates templates) {
+        return with(own -> own.withTemplates(templates));
+    }
+
+    /**
+     * Selects the site whose {@linkplain #withTemplates templates} apply. This is cheap enough to call for each article.
+     *
+     * @param site supplies the site's name or the article's URL, or an empty string if it is unknown; called only if the model needs it
      * @return a cleaner for articles from that site
      */
     public ArticleCleaner forSite(Supplier<String> site) {

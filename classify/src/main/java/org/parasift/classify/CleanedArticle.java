@@ -109,6 +109,18 @@ public final class CleanedArticle {
         return Optional.of(rules.get(paragraph)).filter(rule -> !rule.isEmpty());
     }
 
+    /**
+     * Returns the site template that decided a paragraph.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return the template, or empty unless the paragraph's basis is {@link Basis#TEMPLATE}
+     */
+    public Optional<Template> template(int paragraph) {
+        return verdicts.get(paragraph).basis() == Basis.TEMPLATE
+                ? classifier.template(original, paragraph)
+                : Optional.empty();
+    }
+
     private RemovedSpan explain(ParagraphCuts.Span cut) {
         int index = cut.paragraph().index();
         String text = original.text().substring(cut.start(), cut.end());

@@ -29,7 +29,9 @@ public final class Model {
     private final Pipeline pipeline;
 
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
-        this(new ModelParts(recipe, labels, link, scorer, knowledge, null, null, null, Set.of()), ModelMetadata.NONE);
+        this(
+                new ModelParts(recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE),
+                ModelMetadata.NONE);
     }
 
     Model(ModelParts parts, ModelMetadata metadata) {
@@ -396,6 +398,60 @@ public final class Model {
      */
     public Model with(DecisionPolicy policy) {
         return with(new ModelMetadata(calibration(), policy, manifest(), names(), selfChecks()));
+    }
+
+    /**
+     * Moves the threshold at which a paragraph is dropped. Lower values remove more boilerplate, and more story text. Unlike
+     * {@link #with(DecisionPolicy)}, this does not change which articles the topic filter removes.
+     *
+     * @param probability the spam probability at or above which a paragraph is dropped
+     * @return a copy, whose review threshold is at most the new one
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no label to drop
+     */
+    public Model withDropThreshold(double probability) {
+        if (!(probability >= 0 && probability <= 1)) {
+            throw new IllegalArgumentException("drop threshold " + probability + " (expected 0 to 1)");
+        }
+        DecisionPolicy old = policy();
+        if (!labels().contains(old.dropLabel())) {
+            throw new IllegalArgumentException("the model has no label '" + old.dropLabel() + "' to drop");
+        }
+        SortedMap<String, String> manifest = new TreeMap<>(manifest());
+        manifest.putIfAbsent(Pipeline.TOPIC_DROP_THRESHOLD, Double.toString(old.drop()));
+        DecisionPolicy policy = new DecisionPolicy(old.dropLabel(), Math.min(old.review(), probability), probability);
+        return with(new ModelMetadata(calibration(), policy, manifest, names(), selfChecks()));
+    }
+
+    /** {@return the site templates that override the model's decisions} */
+    public SiteTemplates templates() {
+        return parts.templates();
+    }
+
+    /** {@return whether the model has two labels, one of which it drops, as site templates require} */
+    public boolean supportsTemplates() {
+        return labels().size() == 2 && labels().contains(policy().dropLabel());
+    }
+
+    /**
+     * Replaces the site templates. They are stored in the model file with their example lines.
+     *
+     * @param templates the templates, or {@link SiteTemplates#NONE}
+     * @return a copy
+     * @throws IllegalArgumentException unless the model {@linkplain #supportsTemplates() supports templates}
+     */
+    public Model withTemplates(SiteTemplates templates) {
+        if (templates.isEmpty() && templates().isEmpty()) {
+            return this;
+        }
+        requireTemplateSupport();
+        return new Model(parts.with(templates), metadata);
+    }
+
+    void requireTemplateSupport() {
+        if (!supportsTemplates()) {
+            throw new IllegalArgumentException("site templates require a model with two labels, one of them '"
+                    + policy().dropLabel() + "', not " + labels());
+        }
     }
 
     /**

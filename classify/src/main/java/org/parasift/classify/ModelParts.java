@@ -20,6 +20,7 @@ import org.parasift.features.Knowledge;
  * @param tuning null if the model is not fine-tuned
  * @param otherLanguages null if text in other languages is kept
  * @param omitted the rules of its generation that the model does not use
+ * @param templates the site templates that override its decisions
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -30,7 +31,8 @@ record ModelParts(
         @Nullable TopicFilter topic,
         @Nullable FineTuning tuning,
         @Nullable MarkupModel otherLanguages,
-        Set<FixedRule> omitted) {
+        Set<FixedRule> omitted,
+        SiteTemplates templates) {
     ModelParts {
         if (otherLanguages != null && !Generation.of(link, scorer).hasLayout()) {
             throw new IllegalArgumentException(
@@ -74,20 +76,27 @@ record ModelParts(
     }
 
     ModelParts with(Scorer other, Knowledge otherKnowledge) {
-        return new ModelParts(recipe, labels, link, other, otherKnowledge, topic, tuning, otherLanguages, omitted);
+        return new ModelParts(
+                recipe, labels, link, other, otherKnowledge, topic, tuning, otherLanguages, omitted, templates);
     }
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts with(@Nullable TopicFilter other) {
         Scorer rest = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
-        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted);
+        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted, templates);
     }
 
     ModelParts with(FineTuning other) {
-        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted);
+        return new ModelParts(
+                recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted, templates);
     }
 
     ModelParts with(@Nullable MarkupModel newOtherLanguages, Set<FixedRule> newOmitted) {
-        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, tuning, newOtherLanguages, newOmitted);
+        return new ModelParts(
+                recipe, labels, link, scorer, knowledge, topic, tuning, newOtherLanguages, newOmitted, templates);
+    }
+
+    ModelParts with(SiteTemplates other) {
+        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, other);
     }
 }

@@ -13,6 +13,7 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.RecipeSections;
 import org.parasift.classify.internal.format.SelfCheck;
+import org.parasift.classify.internal.format.TemplateSection;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -28,13 +29,16 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "TOPV", "FINE",
-        "LANG", "OMIT", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "LANG", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
+        if (!model.templates().isEmpty()) {
+            return 5;
+        }
         if (model.pipeline().generation() == Generation.NEWS_4
                 || model.otherLanguages().isPresent()
                 || !model.omittedRules().isEmpty()
@@ -83,6 +87,9 @@ final class ModelSections {
         out.optional("FINE", model.fineTuning(), FineTuning::write);
         out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
         ModelContainer.writeOmitted(model.omittedRules(), out);
+        if (!model.templates().isEmpty()) {
+            out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
+        }
         out.section("CALI", to -> CalibrationSection.write(model.calibration(), to));
         out.section("POLI", to -> {
             to.writeText(model.policy().dropLabel());
@@ -137,7 +144,10 @@ final class ModelSections {
                     readTopic(file),
                     file.optional("FINE", FineTuning::read).orElse(null),
                     file.optional("LANG", MarkupModel::readSections).orElse(null),
-                    file.omitted());
+                    file.omitted(),
+                    file.optional("TMPL", TemplateSection::read)
+                            .map(SiteTemplates::of)
+                            .orElse(SiteTemplates.NONE));
             Model model = new Model(parts, metadata);
             Analyzer analyzer = model.pipeline().analyzer();
             model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), labels));

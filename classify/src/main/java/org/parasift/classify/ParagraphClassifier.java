@@ -13,11 +13,13 @@ import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.score.MarkupScorer;
+import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -40,6 +42,9 @@ public final class ParagraphClassifier {
     private final ArticleSettings settings;
     private final Markup markup;
 
+    /** Supplies the site, which a model that is set later may need. */
+    private final Supplier<String> site;
+
     /** The markup model's scores for {@code markup.page}, computed on first use. */
     private volatile @Nullable ScoredPage scoredPage;
 
@@ -51,7 +56,13 @@ public final class ParagraphClassifier {
         static final Markup NONE = new Markup(null, false, null);
     }
 
-    private ParagraphClassifier(Model model, ThreadLocal<Analyzer> analyzers, ArticleSettings settings, Markup markup) {
+    private ParagraphClassifier(
+            Model model,
+            ThreadLocal<Analyzer> analyzers,
+            ArticleSettings settings,
+            Markup markup,
+            Supplier<String> site) {
+        this.site = site;
         this.model = model;
         this.analyzers = analyzers;
         this.settings = settings;
@@ -97,7 +108,8 @@ public final class ParagraphClassifier {
                 model,
                 ThreadLocal.withInitial(model.pipeline()::analyzer),
                 ArticleSettings.DEFAULT,
-                model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE);
+                model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE,
+                () -> "");
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
@@ -127,25 +139,54 @@ public final class ParagraphClassifier {
 
     /**
      * Supplies the markup and declared title of a page. They apply when you classify or explain {@link WebPage#article()}.
+     * Site templates use the URL that the page declares, unless you {@linkplain #forSite select a site}.
      *
      * @param page the page
-     * @return a classifier for that page; this classifier if it has no markup model
+     * @return a classifier for that page; this classifier if it has neither a markup model nor templates
      */
     public ParagraphClassifier forPage(WebPage page) {
         String title = settings.title().isEmpty() ? page.metadata().title() : settings.title();
+        boolean needsSite = !model.templates().isEmpty() && site.get().isBlank();
+        ParagraphClassifier own = needsSite ? forSite(page.metadata()::url) : this;
         return markup.model == null
-                ? this
-                : with(settings.withTitle(title)).with(new Markup(markup.model, markup.bodyOnly, page));
+                ? own
+                : own.with(own.settings.withTitle(title)).with(new Markup(markup.model, markup.bodyOnly, page));
     }
 
     /**
-     * Selects the site for models that store recurring lines per site.
+     * Selects the site whose {@linkplain #withTemplates templates} apply. This is cheap enough to call for each article.
      *
-     * @param name supplies the site name, or an empty string if it is unknown; called only if the model needs it
+     * @param name supplies the site's name or the article's URL, or an empty string if it is unknown; called only if the model needs it
      * @return a classifier for articles from that site
      */
     public ParagraphClassifier forSite(Supplier<String> name) {
-        return model.pipeline().usesSite() ? with(settings.withSite(name.get())) : this;
+        ArticleSettings own = settings;
+        if (model.pipeline().usesSite()) {
+            own = own.withSite(model.templates().isEmpty() ? name.get() : SiteNames.normalize(name.get()));
+        }
+        return new ParagraphClassifier(model, analyzers, own, markup, name);
+    }
+
+    /**
+     * Replaces the model's site templates. Select each article's site with {@link #forSite}.
+     *
+     * @param templates the templates, for example from {@link TemplateLearner}
+     * @return a classifier that applies them
+     * @throws IllegalArgumentException unless the model {@linkplain Model#supportsTemplates() supports templates}
+     */
+    public ParagraphClassifier withTemplates(SiteTemplates templates) {
+        return with(model.withTemplates(templates));
+    }
+
+    /**
+     * Moves the threshold at which a paragraph is dropped; see {@link Model#withDropThreshold}.
+     *
+     * @param probability the spam probability at or above which a paragraph is dropped
+     * @return a classifier with this threshold
+     * @throws IllegalArgumentException if the probability is not between 0 and 1, or the model has no label to drop
+     */
+    public ParagraphClassifier dropThreshold(double probability) {
+        return with(model.withDropThreshold(probability));
     }
 
     /**
@@ -180,7 +221,7 @@ public final class ParagraphClassifier {
 
     /** Returns a classifier with the same settings and another model. */
     ParagraphClassifier with(Model other) {
-        return of(other).with(settings).with(markup);
+        return of(other).with(settings).with(markup).forSite(site);
     }
 
     ArticleSettings settings() {
@@ -188,11 +229,11 @@ public final class ParagraphClassifier {
     }
 
     private ParagraphClassifier with(ArticleSettings other) {
-        return new ParagraphClassifier(model, analyzers, other, markup);
+        return new ParagraphClassifier(model, analyzers, other, markup, site);
     }
 
     private ParagraphClassifier with(Markup other) {
-        return new ParagraphClassifier(model, analyzers, settings, other);
+        return new ParagraphClassifier(model, analyzers, settings, other, site);
     }
 
     /**
@@ -287,6 +328,13 @@ public final class ParagraphClassifier {
     /** {@return a new session, which classifies text on one thread without allocating} */
     public Session session() {
         return new Session(model, settings);
+    }
+
+    /** Returns the template that decides a paragraph, if any. */
+    Optional<Template> template(Article article, int paragraph) {
+        return analyze(article).ofLine(paragraph).prediction.scores().scorer() instanceof TemplateScorer scorer
+                ? Optional.of(scorer.template())
+                : Optional.empty();
     }
 
     /** Describes why a paragraph is dropped. */

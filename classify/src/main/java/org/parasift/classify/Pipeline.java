@@ -16,6 +16,9 @@ import org.parasift.features.FeatureFamily;
 
 /** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
 final class Pipeline {
+    /** The manifest entry that keeps the topic filter's drop threshold when {@link Model#withDropThreshold} moves the other. */
+    static final String TOPIC_DROP_THRESHOLD = "topicFilter.dropThreshold";
+
     private final Generation generation;
     private final CompiledModel compiled;
     private final boolean usesSite;
@@ -32,7 +35,10 @@ final class Pipeline {
         }
         generation = Generation.of(parts.link(), parts.scorer());
         Optional<RecurringLines> siteMemory = siteMemory(parts);
-        usesSite = siteMemory.isPresent();
+        usesSite = siteMemory.isPresent() || !parts.templates().isEmpty();
+        if (!parts.templates().isEmpty() && parts.labels().size() != 2) {
+            throw new IllegalArgumentException("site templates require two labels, not " + parts.labels());
+        }
 
         boolean news = generation != Generation.GENERAL;
         int outputs = parts.scorer().outputs();
@@ -55,7 +61,18 @@ final class Pipeline {
                 topic.map(filter -> filter.model().classifier()),
                 topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
                 metadata.policy(),
-                parts.omitted());
+                topicPolicy(metadata),
+                parts.omitted(),
+                parts.templates().index());
+    }
+
+    private static DecisionPolicy topicPolicy(ModelMetadata metadata) {
+        String stored = metadata.manifest().get(TOPIC_DROP_THRESHOLD);
+        if (stored == null) {
+            return metadata.policy();
+        }
+        double drop = Double.parseDouble(stored);
+        return new DecisionPolicy(metadata.policy().dropLabel(), drop, drop);
     }
 
     private static Optional<RecurringLines> siteMemory(ModelParts parts) {

@@ -31,6 +31,7 @@ import org.parasift.classify.Link;
 import org.parasift.classify.ModelFormatException;
 import org.parasift.classify.Reason;
 import org.parasift.classify.RunSmoothing;
+import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.segment.Pass;
@@ -59,6 +60,7 @@ class ArchitectureTest {
         ModelFormatException.class,
         Reason.class,
         RunSmoothing.class,
+        Template.class,
         Topic.class,
         Verdict.class
     };

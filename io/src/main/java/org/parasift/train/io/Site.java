@@ -2,12 +2,10 @@ package org.parasift.train.io;
 
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.text.SiteNames;
 
 /**
  * Determines an article's site. It tries, in order, a site field or a folder such as {@code site=cnn}, the host of the
@@ -22,9 +20,6 @@ public final class Site {
 
     /** This field names a collection rather than a site if the record also has a URL. */
     private static final String SOURCE = "source";
-
-    private static final Pattern HOST =
-            Pattern.compile("(?i)(?:https?://)?(?:www\\.)?([^/:?#\\s]+\\.[a-z]{2,})(?:[/:?#].*)?", Pattern.DOTALL);
 
     private Site() {}
 
@@ -45,13 +40,14 @@ public final class Site {
                 known.putIfAbsent(FieldNames.plain(name.substring(0, equals)), name.substring(equals + 1));
             }
         }
-        Stream<String> hosts = ADDRESSES.stream().flatMap(name -> host(known.getOrDefault(name, "")).stream());
+        Stream<String> hosts =
+                ADDRESSES.stream().flatMap(name -> SiteNames.host(known.getOrDefault(name, "")).stream());
         Stream<String> words = Stream.of(folders)
                 .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter));
         return named(known, NAMES)
                 .or(hosts::findFirst)
                 .or(() -> named(known, List.of(SOURCE)))
-                .or(() -> id.startsWith("http") ? host(id) : Optional.empty())
+                .or(() -> id.startsWith("http") ? SiteNames.host(id) : Optional.empty())
                 .or(words::findFirst)
                 .orElse("");
     }
@@ -61,11 +57,6 @@ public final class Site {
                 .map(name -> known.getOrDefault(name, ""))
                 .filter(value -> !value.isEmpty())
                 .findFirst()
-                .map(site -> host(site).orElse(site));
-    }
-
-    private static Optional<String> host(String address) {
-        Matcher host = HOST.matcher(address);
-        return host.matches() ? Optional.of(host.group(1).toLowerCase(Locale.ROOT)) : Optional.empty();
+                .map(site -> SiteNames.host(site).orElse(site));
     }
 }

@@ -14,9 +14,11 @@ import org.parasift.classify.internal.segment.SegmentTable;
  * Decides each segment of a text or web page: by the model's thresholds, then by safeguards against weak evidence.
  *
  * @param policy the thresholds
+ * @param offTopicPolicy the thresholds for an off-topic article
  * @param guardsSingleLine whether {@link FixedRule#SINGLE_LINE} applies
  */
-public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) implements Pass {
+public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy, boolean guardsSingleLine)
+        implements Pass {
     /** The probability from which a model counts as certain. */
     private static final double CERTAIN = 0.9;
 
@@ -26,18 +28,18 @@ public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) impl
     @Override
     public void run(SegmentTable table) {
         boolean singleLine = guardsSingleLine && table.lines() == 1;
-        boolean uncertainTopic = table.filteredTopic().status() == Topic.Status.REVIEW;
+        Topic.Status topic = table.filteredTopic().status();
         for (int i = 0; i < table.size(); i++) {
-            decide(table.get(i), singleLine, uncertainTopic);
+            decide(table.get(i), singleLine, topic);
         }
     }
 
-    private void decide(Segment segment, boolean singleLine, boolean uncertainTopic) {
+    private void decide(Segment segment, boolean singleLine, Topic.Status topic) {
         SegmentPrediction prediction = segment.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
         segment.decision =
-                dropLabel < 0 ? Decision.KEEP : policy.decide(prediction.probabilities()[dropLabel]);
+                dropLabel < 0 ? Decision.KEEP : byThresholds(prediction.probabilities()[dropLabel], topic);
         if (segment.basis == Basis.UNKNOWN_LANGUAGE) {
             segment.decision = Decision.REVIEW;
         }
@@ -53,7 +55,7 @@ public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) impl
         if (singleLine && !byMarkup && isDoubtfulDrop(segment, dropLabel)) {
             segment.decision = Decision.REVIEW;
         }
-        if (segment.decision == Decision.KEEP && uncertainTopic) {
+        if (segment.decision == Decision.KEEP && topic == Topic.Status.REVIEW) {
             segment.decision = Decision.REVIEW;
             segment.basis = Basis.SUBJECT;
         }
@@ -61,6 +63,11 @@ public record DecisionPass(DecisionPolicy policy, boolean guardsSingleLine) impl
         if (segment.markupStoryProbability >= CERTAIN && isDoubtfulDrop(segment, prediction.label())) {
             segment.decision = Decision.REVIEW;
         }
+    }
+
+    private Decision byThresholds(double probability, Topic.Status topic) {
+        boolean removed = topic == Topic.Status.OFF_TOPIC && offTopicPolicy.decide(probability) == Decision.DROP;
+        return removed ? Decision.DROP : policy.decide(probability);
     }
 
     private boolean topicChangesDecision(Segment segment) {

@@ -12,6 +12,7 @@
  *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass} and
  *       {@code LongParagraphPass}
  *   <li>{@code DecisionPass}
+ *   <li>{@code TemplatePass}
  * </ol>
  */
 @NullMarked

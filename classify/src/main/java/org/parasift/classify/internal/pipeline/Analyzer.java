@@ -44,6 +44,7 @@ public final class Analyzer {
             textTable.setAnyTopic(settings.anyTopic());
         } else {
             textTable.reset(settings);
+            textTable.setSource(article);
             scorer.text().open(article);
         }
         try {
@@ -64,8 +65,9 @@ public final class Analyzer {
         try {
             PageStory story = PageStory.of(page, model);
             analyzeStory(story, settings);
-            Passes pagePasses = new PagePasses(page, story, textTable).with(passes.decision());
+            Passes pagePasses = new PagePasses(page, story, textTable).with(passes);
             pageTable.reset(settings);
+            pageTable.setSource(page.article());
             pagePasses.run(pageTable);
             pagePasses.findTopic(pageTable);
             cached = page;
@@ -125,8 +127,8 @@ public final class Analyzer {
             scorer.start(table.settings().site());
             table.score(scorer);
         };
-        Passes unrescored =
-                new Passes(passes.segmentation(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP);
+        Passes unrescored = new Passes(
+                passes.segmentation(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP, Pass.SKIP);
         return analyzeOpenText(unrescored, ArticleSettings.DEFAULT)
                 .get(0)
                 .prediction

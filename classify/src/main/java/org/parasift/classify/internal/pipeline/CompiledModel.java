@@ -6,6 +6,7 @@ import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.score.TextModel;
+import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.topic.TopicClassifier;
 
@@ -18,7 +19,9 @@ import org.parasift.classify.internal.topic.TopicClassifier;
  * @param topic the article-level topic model
  * @param filtersTopic whether the topic changes predictions, rather than only being reported
  * @param policy the thresholds
+ * @param topicPolicy the thresholds by which the topic filter selects an article's story and removes an off-topic one
  * @param omittedRules the hand-set rules that are switched off
+ * @param templates the site templates
  */
 public record CompiledModel(
         TextModel text,
@@ -27,7 +30,9 @@ public record CompiledModel(
         Optional<TopicClassifier> topic,
         boolean filtersTopic,
         DecisionPolicy policy,
-        Set<FixedRule> omittedRules) {
+        DecisionPolicy topicPolicy,
+        Set<FixedRule> omittedRules,
+        TemplateIndex templates) {
     /** Returns whether a hand-set rule applies. */
     boolean uses(FixedRule rule) {
         return !omittedRules.contains(rule);

@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pass.LineSegmentation;
 import org.parasift.classify.internal.pass.LongParagraphPass;
 import org.parasift.classify.internal.pass.ScoringPass;
 import org.parasift.classify.internal.pass.StorySentencePass;
+import org.parasift.classify.internal.pass.TemplatePass;
 import org.parasift.classify.internal.pass.TopicPass;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.Correction;
@@ -86,7 +87,8 @@ public enum Generation {
                 new ScoringPass(scorer, model.languageNeutral()),
                 topic(model, scorer),
                 rescoring(model, scorer),
-                new DecisionPass(model.policy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE)));
+                new DecisionPass(model.policy(), model.topicPolicy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE)),
+                templates(model, scorer));
     }
 
     private Pass segmentation(PreparedText text) {
@@ -106,9 +108,15 @@ public enum Generation {
 
     private static Pass topic(CompiledModel model, TextModelScorer scorer) {
         if (model.topic().isPresent()) {
-            return new TopicPass(scorer, model.topic().get(), model.policy());
+            return new TopicPass(scorer, model.topic().get(), model.topicPolicy());
         }
         return model.hasTreeTopic() ? new TreeTopicPass(scorer) : Pass.SKIP;
+    }
+
+    private static Pass templates(CompiledModel model, TextModelScorer scorer) {
+        return model.templates().isEmpty()
+                ? Pass.SKIP
+                : new TemplatePass(model.templates(), model.policy().dropLabel(), scorer);
     }
 
     private List<Pass> rescoring(CompiledModel model, TextModelScorer scorer) {

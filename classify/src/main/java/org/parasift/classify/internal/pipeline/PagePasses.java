@@ -7,7 +7,6 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.weights.Logistic;
@@ -19,15 +18,16 @@ import org.parasift.classify.internal.weights.Logistic;
  * @param storyTable the analysis of the story as plain text
  */
 record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
-    /** Returns the passes, given the decision pass of the text model. */
-    Passes with(Pass decision) {
+    /** Returns the passes, given those of the text model, which also decide the blocks. */
+    Passes with(Passes text) {
         return new Passes(
                 table -> table.addParagraphs(page.article()),
                 table -> table.setOtherLanguage(!story.isEnglish()),
                 table -> table.score(page.scorer()),
                 this::copyTopic,
                 List.of(this::rescoreUnmarkedBlocks, this::rescoreErrorPage),
-                decision);
+                text.decision(),
+                text.templates());
     }
 
     /** A short story in another language can pass for English in its own table, which lacks the declared language. */

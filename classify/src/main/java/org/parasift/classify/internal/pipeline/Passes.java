@@ -15,8 +15,16 @@ import org.parasift.classify.internal.segment.SegmentTable;
  * @param topic records the article's topic
  * @param rescoring revises predictions, in order
  * @param decision keeps, drops or marks each segment for review
+ * @param templates overrides the decisions on lines that recur on the site
  */
-record Passes(Pass segmentation, Pass language, Pass scoring, Pass topic, List<Pass> rescoring, Pass decision) {
+record Passes(
+        Pass segmentation,
+        Pass language,
+        Pass scoring,
+        Pass topic,
+        List<Pass> rescoring,
+        Pass decision,
+        Pass templates) {
     private static final Pass PREDICTION = new PredictionPass();
 
     /** Fills a table. If only its topic filter has been switched since the last run, the scores and topic are reused. */
@@ -34,6 +42,7 @@ record Passes(Pass segmentation, Pass language, Pass scoring, Pass topic, List<P
             rescoring.get(i).run(table);
         }
         decision.run(table);
+        templates.run(table);
     }
 
     /** Records the topic of an article without boilerplate, which needs no scores. */

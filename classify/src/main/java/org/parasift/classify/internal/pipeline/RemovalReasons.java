@@ -8,9 +8,10 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.segment.SegmentPrediction;
 
-/** Describes why a paragraph was removed, as a short phrase without numbers so that reports can group by it. */
+/** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
     private static final String OFF_TOPIC = "article is off-topic";
 
@@ -30,6 +31,9 @@ public final class RemovalReasons {
 
     /** Returns the reason that the scores of a dropped segment give. */
     public static String of(Verdict verdict, SegmentPrediction prediction, String dropLabel) {
+        if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
+            return scorer.template().reason();
+        }
         if (prediction.scores().scorer().readsMarkup()) {
             return ofBlock(prediction.explainOwnScore(verdict).reasons());
         }

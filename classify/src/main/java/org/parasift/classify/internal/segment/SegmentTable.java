@@ -28,6 +28,7 @@ public final class SegmentTable {
     private int lines;
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
+    private @Nullable Article source;
     private boolean otherLanguage;
     private boolean scored;
     private boolean allStory;
@@ -59,6 +60,7 @@ public final class SegmentTable {
             segment.prediction.release(segment.scores);
         }
         settings = newSettings;
+        source = null;
         size = 0;
         lines = 0;
         otherLanguage = false;
@@ -70,6 +72,16 @@ public final class SegmentTable {
     /** Returns the article's site and title, and whether the topic filter is off. */
     public ArticleSettings settings() {
         return settings;
+    }
+
+    /** Records the article whose lines the table describes. */
+    public void setSource(Article article) {
+        source = article;
+    }
+
+    /** Returns the article as it was given, or null for a single text and for the story of a web page. */
+    public @Nullable Article source() {
+        return source;
     }
 
     /** Switches the topic filter off or on. The scores and the topic stay valid, but the predictions do not. */

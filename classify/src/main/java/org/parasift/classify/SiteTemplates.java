@@ -1,0 +1,67 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import org.parasift.classify.internal.template.TemplateIndex;
+
+/**
+ * The lines that recur on some sites, such as sign-offs and subscription prompts. Learn them with {@link TemplateLearner},
+ * and apply them with {@link ArticleCleaner#withTemplates} or {@link Model#withTemplates}. Immutable and thread-safe.
+ *
+ * <p>If several templates match a line, one for its own site takes precedence over one for every site, then a stricter
+ * {@link Template.Match} over a looser one, and then keeping over dropping.
+ */
+public final class SiteTemplates {
+    /** No templates. */
+    public static final SiteTemplates NONE = of(List.of());
+
+    private final List<Template> templates;
+    private final TemplateIndex index;
+
+    private SiteTemplates(List<Template> templates) {
+        this.templates = templates;
+        this.index = new TemplateIndex(templates);
+    }
+
+    /**
+     * Creates a set of templates.
+     *
+     * @param templates the templates
+     * @return the set
+     * @throws IllegalArgumentException if a template that drops or keeps cannot match any line, for example because its line
+     *     has no words
+     */
+    public static SiteTemplates of(Collection<Template> templates) {
+        return new SiteTemplates(List.copyOf(templates));
+    }
+
+    /** {@return the templates, in their original order} */
+    public List<Template> list() {
+        return templates;
+    }
+
+    /** {@return whether there are no templates} */
+    public boolean isEmpty() {
+        return templates.isEmpty();
+    }
+
+    /**
+     * Combines two sets.
+     *
+     * @param more the templates to append
+     * @return a set with the templates of both
+     */
+    public SiteTemplates plus(SiteTemplates more) {
+        if (isEmpty() || more.isEmpty()) {
+            return isEmpty() ? more : this;
+        }
+        List<Template> both = new ArrayList<>(templates);
+        both.addAll(more.templates);
+        return of(both);
+    }
+
+    TemplateIndex index() {
+        return index;
+    }
+}

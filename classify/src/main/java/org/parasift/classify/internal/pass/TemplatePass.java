@@ -1,0 +1,120 @@
+package org.parasift.classify.internal.pass;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.Topic;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.TemplateScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentScores;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.template.TemplateIndex;
+import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * Overrides the decisions on segments that match a site template. A segment of several lines is dropped only if all of them
+ * match, so a recurring fragment is never cut out of a sentence. An article that is removed as a whole stays removed.
+ */
+public final class TemplatePass implements Pass {
+    /** The log-odds of a decision that was made by hand. */
+    private static final double CERTAIN = 16;
+
+    private final TemplateIndex index;
+    private final String dropLabel;
+    private final TextModelScorer textScorer;
+    private final TemplateKeys keys = new TemplateKeys();
+
+    public TemplatePass(TemplateIndex index, String dropLabel, TextModelScorer textScorer) {
+        this.index = index;
+        this.dropLabel = dropLabel;
+        this.textScorer = textScorer;
+    }
+
+    @Override
+    public void run(SegmentTable table) {
+        Article article = table.source();
+        if (article == null
+                || !index.covers(table.settings().site())
+                || table.filteredTopic().status() == Topic.Status.OFF_TOPIC) {
+            return;
+        }
+        String title = table.settings().title();
+        keys.open(title, 0, title.length());
+        long headline = keys.key(Match.WORDS);
+        int first = 0;
+        for (int end = 1; end <= table.lines(); end++) {
+            Segment segment = table.ofLine(first);
+            if (end == table.lines() || table.ofLine(end).index != segment.index) {
+                Template template = find(table, segment, article, first, end, headline);
+                if (template != null) {
+                    apply(template, segment);
+                }
+                first = end;
+            }
+        }
+        keys.open("", 0, 0); // releases the text
+    }
+
+    /** Returns a template that keeps any of the lines, or else the first of those that drop all of them, or null. */
+    private @Nullable Template find(
+            SegmentTable table, Segment segment, Article article, int first, int end, long headline) {
+        if (segment.decision == Decision.DROP
+                && (segment.basis == Basis.SUBJECT || segment.basis == Basis.ERROR_PAGE)) {
+            return null;
+        }
+        Template dropping = null;
+        boolean allDropped = true;
+        for (int line = first; line < end; line++) {
+            Paragraph paragraph = article.paragraphs().get(line);
+            keys.open(article.text(), paragraph.start(), paragraph.end());
+            Template template = index.find(table.settings().site(), keys, score(segment));
+            if (template != null && template.action() == Action.KEEP) {
+                return template;
+            }
+            // An article's own headline recurs as a teaser in other articles.
+            allDropped &= template != null && keys.key(Match.WORDS) != headline;
+            dropping = dropping == null ? template : dropping;
+        }
+        return allDropped ? dropping : null;
+    }
+
+    private void apply(Template template, Segment segment) {
+        List<String> labels = segment.prediction.labels();
+        double spam = logOdds(template, score(segment));
+        SegmentScores scores = new SegmentScores(textScorer);
+        TemplateScorer scorer =
+                new TemplateScorer(OutputLayer.logistic(labels), template, spamLabel(segment) == 1 ? spam : -spam);
+        scores.compute(scorer, segment.index);
+        segment.prediction.set(scores, ArticleTopic.NONE);
+        segment.basis = Basis.TEMPLATE;
+        segment.decision = template.action() == Action.DROP ? Decision.DROP : Decision.KEEP;
+    }
+
+    /** Returns the log-odds of spam. A template that drops a line despite a low probability was edited by hand. */
+    private static double logOdds(Template template, double score) {
+        if (template.action() == Action.KEEP) {
+            return -CERTAIN;
+        }
+        double probability = template.probability() > 0.5 ? Math.max(template.probability(), score) : 1;
+        return Math.min(CERTAIN, StrictMath.log(probability / (1 - probability)));
+    }
+
+    private double score(Segment segment) {
+        return segment.prediction.probabilities()[spamLabel(segment)];
+    }
+
+    /** The markup model's labels need not include the text model's, but its second one is always spam. */
+    private int spamLabel(Segment segment) {
+        return segment.prediction.labels().get(0).equals(dropLabel) ? 0 : 1;
+    }
+}

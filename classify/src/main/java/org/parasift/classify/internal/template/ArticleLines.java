@@ -1,0 +1,112 @@
+package org.parasift.classify.internal.template;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.features.LineMemory;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * The hashed lines of one article.
+ *
+ * <p>Copies, updates and live-blog snapshots of a story must not make its lines look like a template. Each article therefore
+ * has a <i>weight</i>: the mean, over its text, of one divided by the number of articles that contain that text. An original
+ * article weighs nearly 1, and n copies weigh 1/n each. The weights of the articles with a line add up to the number of
+ * distinct stories that contain it. All arithmetic is in integers, so the order of the articles does not matter.
+ *
+ * @param site the normalized name of the site
+ * @param fingerprint identifies the site and the text
+ * @param mass the sum of the masses of the lines
+ * @param lines the first occurrence of each key
+ */
+public record ArticleLines(String site, long fingerprint, long mass, List<Line> lines) {
+    /** The fixed-point value of 1 in weights and positions. */
+    public static final int UNIT = 1024;
+
+    /** Short lines, such as menu items, say little about whether two articles tell the same story. */
+    private static final int WEIGHTLESS_CHARS = 30;
+
+    private static final ThreadLocal<TemplateKeys> KEYS = ThreadLocal.withInitial(TemplateKeys::new);
+    private static final Match[] MATCHES = Match.values();
+
+    /**
+     * A line of an article under one way of matching.
+     *
+     * @param key identifies the site, the way of matching and the line
+     * @param variant identifies the line's exact words among the lines with its key
+     * @param length the number of characters
+     * @param position the fraction of the article's other characters that precede the line, from 0 to {@link #UNIT}
+     * @param repeats the number of the article's lines that have this key
+     */
+    public record Line(long key, Match match, int variant, int length, int position, int repeats) {
+        /** Returns the line's share in the weight of its article, which counts each line once. */
+        public static int mass(Match match, int length) {
+            return match == Match.WORDS ? Math.max(1, length - WEIGHTLESS_CHARS) : 0;
+        }
+
+        private Line repeated() {
+            return new Line(key, match, variant, length, position, repeats + 1);
+        }
+    }
+
+    /** Hashes the lines of an article, given its site's name or URL. */
+    public static ArticleLines of(String site, Article article) {
+        String name = SiteNames.normalize(site);
+        long siteKey = LineMemory.siteKey(name);
+        long total = 0;
+        for (Paragraph paragraph : article.paragraphs()) {
+            total += paragraph.length();
+        }
+        TemplateKeys keys = KEYS.get();
+        Map<Long, Line> lines = new LinkedHashMap<>();
+        long before = 0;
+        for (Paragraph paragraph : article.paragraphs()) {
+            int position = (int) (UNIT * before / Math.max(1, total - paragraph.length()));
+            before += paragraph.length();
+            keys.open(article.text(), paragraph.start(), paragraph.end());
+            int variant = (int) keys.key(Match.WORDS);
+            for (Match match : MATCHES) {
+                long key = key(siteKey, keys, match);
+                if (key != TemplateKeys.NONE) {
+                    Line line = new Line(key, match, variant, paragraph.length(), position, 1);
+                    lines.merge(key, line, (first, again) -> first.repeated());
+                }
+            }
+        }
+        keys.open("", 0, 0); // releases the text
+        long mass = 0;
+        for (Line line : lines.values()) {
+            mass += Line.mass(line.match, line.length);
+        }
+        return new ArticleLines(name, fingerprint(siteKey, article), mass, new ArrayList<>(lines.values()));
+    }
+
+    /** Returns a line's term in the numerator of an article's weight, given the number of articles that contain it. */
+    public static long share(int mass, long articles) {
+        return (long) mass * UNIT / articles;
+    }
+
+    /** Returns an article's weight, from 0 to {@link #UNIT}, given the sum of the {@link #share}s of its lines. */
+    public static long weight(long shares, long mass) {
+        return mass == 0 ? 0 : shares / mass;
+    }
+
+    /** Returns the {@link Line#key} of the open line, or {@link TemplateKeys#NONE}. */
+    static long key(long site, TemplateKeys keys, Match match) {
+        long key = keys.key(match);
+        return key == TemplateKeys.NONE ? key : TemplateKeys.mix(key, site);
+    }
+
+    static long fingerprint(long site, Article article) {
+        String text = article.text();
+        long hash = site;
+        for (int i = 0; i < text.length(); i++) {
+            hash = hash * 0x100000001B3L + text.charAt(i);
+        }
+        return TemplateKeys.mix(TemplateKeys.mix(hash, text.length()), site);
+    }
+}

@@ -1,0 +1,92 @@
+package org.parasift.classify.internal.template;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
+import org.parasift.features.LineMemory;
+
+/** Finds the template that decides a line. Immutable and thread-safe. */
+public final class TemplateIndex {
+    private static final long EVERY_SITE = LineMemory.siteKey("");
+    private static final Match[] STRICTEST_FIRST = Match.values();
+
+    private final Map<Long, Template> templates = new HashMap<>();
+    private final Set<Long> sites = new HashSet<>();
+
+    /** Indexes the templates that drop or keep, and throws {@link IllegalArgumentException} if one can match nothing. */
+    public TemplateIndex(List<Template> all) {
+        TemplateKeys keys = new TemplateKeys();
+        for (Template template : all) {
+            if (template.action() != Action.AUTO) {
+                long site = LineMemory.siteKey(template.site());
+                sites.add(site);
+                templates.merge(TemplateKeys.mix(key(template, keys), site), template, TemplateIndex::preferred);
+            }
+        }
+    }
+
+    /** Returns the key of a template's line, and throws {@link IllegalArgumentException} if it can match nothing. */
+    public static long key(Template template, TemplateKeys keys) {
+        keys.open(template.line(), 0, template.line().length());
+        long key = keys.key(template.match());
+        if (key == TemplateKeys.NONE) {
+            String problem =
+                    switch (template.match()) {
+                        case WORDS -> "has no words";
+                        case NAMES -> "is too long, or does not contain both a name and another word";
+                        case PREFIX ->
+                            "is too long, or does not start with a few words and a colon, followed by more words";
+                    };
+            throw new IllegalArgumentException("the line '" + template.line() + "' " + problem);
+        }
+        return key;
+    }
+
+    private static Template preferred(Template first, Template second) {
+        if (first.action() != second.action()) {
+            return first.action() == Action.KEEP ? first : second;
+        }
+        return second.minScore() < first.minScore() ? second : first;
+    }
+
+    /** Returns whether no template drops or keeps anything. */
+    public boolean isEmpty() {
+        return templates.isEmpty();
+    }
+
+    /** Returns whether any template applies to a site. */
+    public boolean covers(long site) {
+        return sites.contains(site) || sites.contains(EVERY_SITE);
+    }
+
+    /**
+     * Returns the first template that keeps or drops a line, or null.
+     *
+     * @param line has the line open
+     * @param score the spam probability that the model gives the line
+     */
+    public @Nullable Template find(long site, TemplateKeys line, double score) {
+        Template own = site == EVERY_SITE ? null : findOn(site, line, score);
+        return own != null ? own : findOn(EVERY_SITE, line, score);
+    }
+
+    private @Nullable Template findOn(long site, TemplateKeys line, double score) {
+        if (!sites.contains(site)) {
+            return null;
+        }
+        for (Match match : STRICTEST_FIRST) {
+            long key = line.key(match);
+            Template template = key == TemplateKeys.NONE ? null : templates.get(TemplateKeys.mix(key, site));
+            if (template != null && (template.action() == Action.KEEP || score >= template.minScore())) {
+                return template;
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,36 @@
+package org.parasift.classify.internal.text;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reduces the ways of writing a site to one name. */
+public final class SiteNames {
+    private static final Pattern HOST =
+            Pattern.compile("(?i)(?:https?://)?(?:www\\.)?([^/:?#\\s]+\\.[a-z]{2,})(?:[/:?#].*)?", Pattern.DOTALL);
+
+    /** Matches what {@link #HOST} does not: numeric and internationalized hosts. */
+    private static final Pattern URL = Pattern.compile("(?i)https?://(?:www\\.)?([^/:?#\\s]+).*", Pattern.DOTALL);
+
+    private SiteNames() {}
+
+    /** Returns the host of a URL or domain name, or else the name itself, in lower case. */
+    public static String normalize(String site) {
+        String name = site.strip().toLowerCase(Locale.ROOT);
+        if (name.indexOf('/') < 0 && name.indexOf(':') < 0 && !name.startsWith("www.")) {
+            return name;
+        }
+        return host(name).or(() -> group(URL, name)).orElse(name);
+    }
+
+    /** Returns the host of a URL or domain name, in lower case and without {@code www.}. */
+    public static Optional<String> host(String address) {
+        return group(HOST, address);
+    }
+
+    private static Optional<String> group(Pattern pattern, String address) {
+        Matcher host = pattern.matcher(address);
+        return host.matches() ? Optional.of(host.group(1).toLowerCase(Locale.ROOT)) : Optional.empty();
+    }
+}
