@@ -40,6 +40,7 @@ import picocli.CommandLine.ScopeType;
             QualityCommand.class,
             RenderCommand.class,
             SparkCommand.class,
+            TemplatesCommand.class,
             TopicCommand.class,
             TribuoCommands.Train.class,
             TribuoCommands.Predict.class

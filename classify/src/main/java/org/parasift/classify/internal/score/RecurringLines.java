@@ -6,7 +6,8 @@ import org.parasift.features.LineMemory;
 
 /**
  * Raises the boilerplate score of a line that appears in several articles of a site. Applies to news models whose recipe
- * lacks {@code site-memory}, so that their trees have not learned this evidence.
+ * lacks {@code site-memory}, so that their trees have not learned this evidence. Models adapted by release 0.3.0 or earlier
+ * depend on it; newer ones store site templates instead.
  */
 public record RecurringLines(LineMemory memory) implements ScoreAdjustment {
     /** The log-odds by which held-out scores underestimate recurring lines. */

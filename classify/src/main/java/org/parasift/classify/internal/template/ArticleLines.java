@@ -96,7 +96,7 @@ public record ArticleLines(String site, long fingerprint, long mass, List<Line> 
     }
 
     /** Returns the {@link Line#key} of the open line, or {@link TemplateKeys#NONE}. */
-    static long key(long site, TemplateKeys keys, Match match) {
+    public static long key(long site, TemplateKeys keys, Match match) {
         long key = keys.key(match);
         return key == TemplateKeys.NONE ? key : TemplateKeys.mix(key, site);
     }

@@ -6,13 +6,14 @@ public final class Candidate {
     private static final double SCALE = 1 << 20;
 
     /** Bounds the log-odds of a score, so that no single observation dominates. */
-    static final double MAX_LOG_ODDS = 8;
+    private static final double MAX_LOG_ODDS = 8;
 
     private final LineCounts counts;
     private String line = "";
     private long lineArticle = Long.MAX_VALUE;
     private int observations;
     private int otherLanguage;
+    private int beforeProse;
     private long logOdds;
     private long overlap;
 
@@ -23,6 +24,7 @@ public final class Candidate {
     void observe(Observation seen) {
         observations++;
         otherLanguage += seen.otherLanguage() ? 1 : 0;
+        beforeProse += seen.beforeProse() ? 1 : 0;
         logOdds += Math.round(SCALE * logOdds(seen.score()));
         overlap += Math.round(SCALE * seen.overlap());
         if (observations == 1
@@ -61,6 +63,11 @@ public final class Candidate {
     /** Returns the mean {@link Observation#overlap}. */
     public double meanOverlap() {
         return overlap / SCALE / observations;
+    }
+
+    /** Returns the fraction of the observations that are {@link Observation#beforeProse}. */
+    public double fractionBeforeProse() {
+        return (double) beforeProse / observations;
     }
 
     /** Returns whether most observations are in a language whose words the model cannot read. */

@@ -91,8 +91,7 @@ public final class Candidates {
 
     /** Returns a template for each line, sorted by site and then by descending count. */
     public synchronized List<Template> decide(TemplateModel model) {
-        List<Template> templates = new ArrayList<>();
-        observed().forEach(candidate -> templates.add(model.decide(candidate)));
+        List<Template> templates = new ArrayList<>(model.decide(observed()));
         templates.sort(FILE_ORDER);
         return templates;
     }

@@ -28,6 +28,7 @@ public final class ExampleArticles implements Serializable {
     private static final int STEM_CHARS = 5;
 
     private static final int HANGUL_STEM_CHARS = 2;
+    private static final int MIN_PROSE_CHARS = 50;
 
     private final long[] fingerprints;
     private final long[] keys;
@@ -67,10 +68,17 @@ public final class ExampleArticles implements Serializable {
                         article.text(paragraph),
                         verdict.probability(dropLabel),
                         otherLanguage,
-                        overlap(stems(article.text(), line.tokens()), story)));
+                        overlap(stems(article.text(), line.tokens()), story),
+                        isProse(verdicts, paragraph.index() + 1, dropLabel)));
             }
         }
         return observations;
+    }
+
+    private static boolean isProse(List<Verdict> verdicts, int index, String dropLabel) {
+        return index < verdicts.size()
+                && verdicts.get(index).paragraph().length() >= MIN_PROSE_CHARS
+                && verdicts.get(index).probability(dropLabel) <= 0.5;
     }
 
     /** Returns the stems of the lines that do not recur. */

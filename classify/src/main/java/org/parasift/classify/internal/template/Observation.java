@@ -9,5 +9,13 @@ package org.parasift.classify.internal.template;
  * @param score the spam probability that the model gives the line
  * @param otherLanguage whether the model could not read the line's words
  * @param overlap the fraction of the line's longer words that the article's own story uses too
+ * @param beforeProse whether the next line looks like a sentence of the story, as it does after a sub-heading
  */
-public record Observation(long key, long article, String line, double score, boolean otherLanguage, double overlap) {}
+public record Observation(
+        long key,
+        long article,
+        String line,
+        double score,
+        boolean otherLanguage,
+        double overlap,
+        boolean beforeProse) {}

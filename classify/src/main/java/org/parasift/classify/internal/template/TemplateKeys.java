@@ -1,5 +1,7 @@
 package org.parasift.classify.internal.template;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.parasift.classify.Template.Match;
 import org.parasift.token.Tailoring;
@@ -29,6 +31,10 @@ public final class TemplateKeys {
 
     private static final int MAX_PREFIX_TOKENS = 6;
     private static final int MAX_PREFIX_CHARS = 32;
+    private static final String SEPARATORS = ":：|｜】";
+
+    /** Hindi and Bengali sites write these letters in place of a colon. */
+    private static final String VISARGAS = "\u0903\u0983";
 
     private final Tokens tokens = new Tokens();
     private final boolean[] variable = new boolean[MAX_LOOSE_CHARS];
@@ -53,6 +59,21 @@ public final class TemplateKeys {
             case NAMES -> withoutNames();
             case PREFIX -> prefix();
         };
+    }
+
+    /** Returns the case-folded words that all lines with the open line's key share. */
+    List<String> fixedWords(Match match) {
+        if (match == Match.NAMES) {
+            withoutNames();
+        }
+        List<String> words = new ArrayList<>();
+        int end = match == Match.PREFIX ? prefixEnd() : tokens.size();
+        for (int i = 0; i < end; i++) {
+            if (!isNumber(i) && !(match == Match.NAMES && variable[i])) {
+                words.add(Tokenizer.fold(text.substring(tokens.start(i), tokens.end(i))));
+            }
+        }
+        return words;
     }
 
     /** Returns the tokens of the open line. */
@@ -123,24 +144,31 @@ public final class TemplateKeys {
         return fixed;
     }
 
-    /** Hashes the words before the first separator, if they are few and more words follow. */
+    /** Hashes the words before the first separator. */
     private long prefix() {
+        int end = prefixEnd();
+        return end == 0 ? NONE : words(Match.PREFIX, end);
+    }
+
+    /** Returns the number of tokens before the first separator if they are few and more follow, or else 0. */
+    private int prefixEnd() {
         for (int next = 1; next < tokens.size() && next <= MAX_PREFIX_TOKENS; next++) {
-            if (tokens.end(next - 1) - tokens.start(0) > MAX_PREFIX_CHARS || isNumber(next - 1)) {
-                return NONE;
+            int end = tokens.end(next - 1);
+            if (end - tokens.start(0) > MAX_PREFIX_CHARS || isNumber(next - 1)) {
+                return 0;
             }
-            if (isSeparator(tokens.end(next - 1), tokens.start(next))) {
-                return words(Match.PREFIX, next);
+            if (isSeparator(end, tokens.start(next)) || VISARGAS.indexOf(text.charAt(end - 1)) >= 0) {
+                return next;
             }
         }
-        return NONE;
+        return 0;
     }
 
     private boolean isSeparator(int from, int to) {
         for (int i = from; i < to; i++) {
             char c = text.charAt(i);
             boolean dash = (c == '-' || c == '–' || c == '—') && to - from > 1; // a lone dash joins words
-            if (dash || c == ':' || c == '：' || c == '|' || c == '｜') {
+            if (dash || SEPARATORS.indexOf(c) >= 0) {
                 return true;
             }
         }

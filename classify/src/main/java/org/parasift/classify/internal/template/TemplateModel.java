@@ -1,28 +1,99 @@
 package org.parasift.classify.internal.template;
 
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.internal.text.Resources;
+import org.parasift.classify.internal.weights.Logistic;
 
-/** Decides whether a recurring line is boilerplate. */
+/**
+ * A logistic regression that decides whether a recurring line is boilerplate. {@code parasift bench templates --fit} trains it.
+ * Immutable and thread-safe.
+ */
 public final class TemplateModel {
-    private TemplateModel() {}
+    /** The probability from which a line is dropped. It was selected by cross-validation to protect story text. */
+    public static final double THRESHOLD = 0.75;
+
+    private static final double THRESHOLD_LOG_ODDS = Candidate.logOdds(THRESHOLD);
+
+    /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
+    private static final double DECIMALS = 1000;
+
+    private final Map<String, Double> weights;
+
+    private static final class BuiltIn {
+        static final TemplateModel MODEL = parse(Resources.text(TemplateModel.class, "weights.txt"));
+    }
+
+    /** Creates a model from the weight of each {@linkplain TemplateFeatures feature}. */
+    public TemplateModel(Map<String, Double> weights) {
+        this.weights = Map.copyOf(weights);
+    }
 
     /** Returns the model in this jar. */
     public static TemplateModel builtIn() {
-        return new TemplateModel();
+        return BuiltIn.MODEL;
     }
 
-    Template decide(Candidate candidate) {
-        LineCounts counts = candidate.counts();
-        boolean drop = candidate.meanLogOdds() > -2.2
-                || 4 * counts.articles() >= counts.site().articles();
+    /** Reads what {@link #format} wrote. Lines that start with {@code #} are comments. */
+    public static TemplateModel parse(String text) {
+        Map<String, Double> weights = new HashMap<>();
+        for (String line : text.lines().filter(line -> !line.startsWith("#")).toList()) {
+            int space = line.indexOf(' ');
+            weights.put(line.substring(space + 1), Double.parseDouble(line.substring(0, space)));
+        }
+        return new TemplateModel(weights);
+    }
+
+    /** Returns a line for each feature, with its weight and name. */
+    public String format() {
+        StringBuilder text = new StringBuilder();
+        new TreeMap<>(weights)
+                .forEach((name, weight) -> text.append(String.format(Locale.ROOT, "%.3f %s\n", weight, name)));
+        return text.toString();
+    }
+
+    /**
+     * Decides each line by its typical score. An occurrence with a much lower score, such as a story's own lead among its
+     * teasers, can still fall below the threshold; {@link Template#minScore} is where it does.
+     */
+    public List<Template> decide(List<Candidate> lines) {
+        TemplateFeatures features = new TemplateFeatures();
+        return lines.stream().map(line -> decide(line, features.of(line))).toList();
+    }
+
+    private Template decide(Candidate line, Map<String, Double> features) {
+        double base = logOdds(features);
+        double slope = weights.getOrDefault(TemplateFeatures.scoreFeature(line), 0.0);
+        double logOdds = base + slope * line.meanLogOdds();
+        boolean drop = logOdds >= THRESHOLD_LOG_ODDS;
+        double minScore = drop && slope > 0 ? Logistic.of((THRESHOLD_LOG_ODDS - base) / slope) : 0;
+        LineCounts counts = line.counts();
         return new Template(
                 counts.site().name(),
-                candidate.line(),
+                line.line(),
                 counts.match(),
-                drop ? Template.Action.DROP : Template.Action.AUTO,
+                drop ? Action.DROP : Action.AUTO,
                 counts.articles(),
                 counts.site().articles(),
-                drop ? 0.9 : 0.1,
-                0);
+                rounded(Logistic.of(logOdds)),
+                rounded(minScore));
+    }
+
+    /** Returns the log-odds of boilerplate for some features. */
+    public double logOdds(Map<String, Double> features) {
+        double sum = 0;
+        for (Map.Entry<String, Double> feature : features.entrySet()) {
+            sum += weights.getOrDefault(feature.getKey(), 0.0) * feature.getValue();
+        }
+        return sum;
+    }
+
+    private static double rounded(double probability) {
+        return Math.floor(DECIMALS * probability) / DECIMALS;
     }
 }

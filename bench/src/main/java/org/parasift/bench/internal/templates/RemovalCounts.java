@@ -1,0 +1,75 @@
+package org.parasift.bench.internal.templates;
+
+import java.util.List;
+
+/** Counts the labelled lines and characters that a method removes and keeps. The counts may be weighted. */
+final class RemovalCounts {
+    private double removedSpam;
+    private double missedSpam;
+    private double lostStory;
+    private double keptStory;
+    private double lostChars;
+    private double keptChars;
+
+    /** Sums counts, each multiplied by its weight. */
+    static RemovalCounts sum(List<RemovalCounts> parts, double[] weights) {
+        RemovalCounts sum = new RemovalCounts();
+        for (int i = 0; i < parts.size(); i++) {
+            RemovalCounts part = parts.get(i);
+            sum.removedSpam += weights[i] * part.removedSpam;
+            sum.missedSpam += weights[i] * part.missedSpam;
+            sum.lostStory += weights[i] * part.lostStory;
+            sum.keptStory += weights[i] * part.keptStory;
+            sum.lostChars += weights[i] * part.lostChars;
+            sum.keptChars += weights[i] * part.keptChars;
+        }
+        return sum;
+    }
+
+    void add(boolean spam, boolean removed, int length) {
+        if (spam && removed) {
+            removedSpam++;
+        } else if (spam) {
+            missedSpam++;
+        } else if (removed) {
+            lostStory++;
+            lostChars += length;
+        } else {
+            keptStory++;
+            keptChars += length;
+        }
+    }
+
+    long spam() {
+        return Math.round(removedSpam + missedSpam);
+    }
+
+    long missed() {
+        return Math.round(missedSpam);
+    }
+
+    long lost() {
+        return Math.round(lostStory);
+    }
+
+    double f1() {
+        return ratio(2 * removedSpam, missedSpam + lostStory);
+    }
+
+    double spamRemoved() {
+        return ratio(removedSpam, missedSpam);
+    }
+
+    double storyLinesKept() {
+        return ratio(keptStory, lostStory);
+    }
+
+    double storyCharsKept() {
+        return ratio(keptChars, lostChars);
+    }
+
+    /** Returns 1 if nothing is wrong, even if there is nothing to get right. */
+    private static double ratio(double right, double wrong) {
+        return wrong == 0 ? 1 : right / (right + wrong);
+    }
+}

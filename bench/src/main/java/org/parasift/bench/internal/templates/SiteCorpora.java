@@ -1,0 +1,150 @@
+package org.parasift.bench.internal.templates;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Hashes;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.corpus.Sure;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.topic.TopicData;
+
+/** Reads the labels of lines, together with more articles from the same sites. */
+public final class SiteCorpora {
+    /** The unlabelled articles that training may use, relative to the data folder. */
+    public static final List<String> TRAINING = List.of(
+            TopicData.POOL,
+            "text-news.jsonl.xz",
+            "languages/text-multi.jsonl.xz",
+            TopicData.MULTILINGUAL_POOL,
+            "articles-raw.jsonl.gz");
+
+    /** The development articles in other languages, and their labels. */
+    public static final List<String> OTHER_LANGUAGES =
+            List.of("languages/sites-dev.jsonl.xz", "languages/sites-dev-labels.csv");
+
+    private static final int MAX_TRAINING_ARTICLES = 400;
+    private static final int MAX_TEST_ARTICLES = 60;
+
+    private final Path data;
+    private final Path labels;
+    private final SortedMap<String, String> hashes = new TreeMap<>();
+
+    /**
+     * A labelled line. In training, the label applies to all lines of the site that match it.
+     *
+     * @param paragraph the line's index in its article
+     */
+    record Label(SiteArticle article, int paragraph, Match match, boolean spam) {
+        String line() {
+            return article.article().text(paragraph);
+        }
+    }
+
+    /** The labels of one site, and a random sample of its articles that includes the labelled ones. */
+    record Site(String name, List<SiteArticle> articles, List<Label> labels) {}
+
+    /** The articles of one site in one file. */
+    private record Group(String file, String site) {}
+
+    /** Reads from a data folder, and from the folder with the template labels. */
+    public SiteCorpora(Path data, Path labels) {
+        this.data = data;
+        this.labels = labels;
+    }
+
+    /** Returns the SHA-256 of each file that has been read. */
+    SortedMap<String, String> hashes() {
+        return hashes;
+    }
+
+    List<Site> training() throws IOException {
+        Map<Match, Path> files = new TreeMap<>();
+        for (Match match : Match.values()) {
+            files.put(match, labels.resolve(match.name().toLowerCase(Locale.ROOT) + ".csv"));
+        }
+        return read(TRAINING, files, MAX_TRAINING_ARTICLES);
+    }
+
+    WrittenLines written() throws IOException {
+        Path file = labels.resolve("written.txt");
+        hashes.put(file.getFileName().toString(), Hashes.sha256(Files.readAllBytes(file)));
+        return WrittenLines.read(file);
+    }
+
+    /** Returns English sites that neither the built-in model nor the template model was trained on. */
+    List<Site> englishTest() throws IOException {
+        return read(List.of(TopicData.POOL), Map.of(Match.WORDS, labels.resolve("test.csv")), MAX_TEST_ARTICLES);
+    }
+
+    List<Site> otherLanguages() throws IOException {
+        Path file = data.resolve(OTHER_LANGUAGES.get(1));
+        return read(OTHER_LANGUAGES.subList(0, 1), Map.of(Match.WORDS, file), MAX_TEST_ARTICLES);
+    }
+
+    private List<Site> read(List<String> texts, Map<Match, Path> labelFiles, int maxArticles) throws IOException {
+        Map<Group, List<SiteArticle>> groups = new HashMap<>();
+        Map<String, Group> groupOf = new HashMap<>();
+        Map<String, SiteArticle> byId = new HashMap<>();
+        for (String file : texts) {
+            JsonLines.read(data.resolve(file), List.of("id", "site", "text"), hashes, (json, line) -> {
+                String id = json.path("id").asText();
+                SiteArticle article = new SiteArticle(
+                        SiteNames.normalize(json.path("site").asText()),
+                        json.path("title").asText(""),
+                        ParagraphSplitter.split(id, json.path("text").asText()));
+                Group group =
+                        new Group(file + (json.path("may_train").asBoolean(true) ? "" : " (test)"), article.site());
+                groups.computeIfAbsent(group, absent -> new ArrayList<>()).add(article);
+                groupOf.putIfAbsent(id, group);
+                byId.putIfAbsent(id, article);
+            });
+        }
+        Map<String, Site> sites = new TreeMap<>();
+        for (Map.Entry<Match, Path> file : labelFiles.entrySet()) {
+            LabelTable table = LabelTable.read(file.getValue());
+            hashes.put(file.getValue().getFileName().toString(), table.hash());
+            for (LabelTable.Row row : table.rows()) {
+                SiteArticle article = byId.get(row.article());
+                if (article == null
+                        || row.paragraph() >= article.article().paragraphs().size()) {
+                    String found = "paragraph " + row.paragraph() + " of " + row.article();
+                    throw new InputException(file.getValue().toString(), row.line(), found, "a line in " + texts);
+                }
+                List<SiteArticle> all = groups.getOrDefault(groupOf.get(row.article()), List.of());
+                Site site = sites.computeIfAbsent(
+                        article.site(), name -> new Site(name, sample(all, maxArticles), new ArrayList<>()));
+                if (row.sure() != Sure.NO) {
+                    site.labels.add(new Label(
+                            article, row.paragraph(), file.getKey(), row.label().equals("spam")));
+                }
+            }
+        }
+        return List.copyOf(sites.values());
+    }
+
+    /** Samples by the hashes of the ids, the order in which articles were selected for labelling. */
+    private static List<SiteArticle> sample(List<SiteArticle> articles, int size) {
+        Map<String, String> order = new HashMap<>();
+        articles.forEach(one ->
+                order.put(one.article().id(), Hashes.sha256(one.article().id().getBytes(StandardCharsets.UTF_8))));
+        return articles.stream()
+                .sorted(Comparator.comparing(
+                        one -> order.getOrDefault(one.article().id(), "")))
+                .limit(size)
+                .toList();
+    }
+}

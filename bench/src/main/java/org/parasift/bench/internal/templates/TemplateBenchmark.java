@@ -1,0 +1,197 @@
+package org.parasift.bench.internal.templates;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.DoubleStream;
+import org.parasift.bench.internal.templates.SiteCorpora.Label;
+import org.parasift.bench.internal.templates.SiteCorpora.Site;
+import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
+import org.parasift.bench.report.TableValue;
+import org.parasift.bench.report.TableValue.Estimate;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.TemplateLearner;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.statistics.Bootstrap;
+import org.parasift.train.news.RecentArticles;
+
+/** Measures cleaning with site templates, and at several drop thresholds. It reports totals only. */
+public final class TemplateBenchmark {
+    private static final String MODEL = "model alone";
+    private static final String TEMPLATES = "model and site templates";
+    private static final double[] THRESHOLDS = {0.95, 0.9, 0.7, 0.6, 0.5, 0.4, 0.3};
+    private static final int ROUNDS = 1000;
+    private static final long SEED = 1;
+
+    private final ParagraphClassifier classifier;
+
+    /** Creates the benchmark for a classifier, whose topic filter is not used. */
+    public TemplateBenchmark(ParagraphClassifier classifier) {
+        this.classifier = classifier.anyTopic();
+    }
+
+    /** Measures templates on the test and development sites, and the thresholds on the blind test set. */
+    public ScoreReport run(SiteCorpora corpora, RecentArticles blind) throws IOException {
+        List<Site> englishSites = corpora.englishTest();
+        List<Site> otherSites = corpora.otherLanguages();
+        Map<String, List<RemovalCounts>> english = bySite(englishSites);
+        List<Table> tables = List.of(
+                table(
+                        "English",
+                        describe(englishSites)
+                                + " Neither the built-in model nor the template model was trained or tuned"
+                                + " on these sites. Two of them supply over half of the boilerplate.",
+                        english),
+                table(
+                        "Other languages",
+                        describe(otherSites) + " This is a development set: the template model's features were chosen"
+                                + " while watching it, and two Dutch sites are in the built-in model's training data.",
+                        bySite(otherSites)),
+                thresholds(blind.test()));
+        SortedMap<String, String> hashes = new TreeMap<>(blind.hashes());
+        hashes.putAll(corpora.hashes());
+        RemovalCounts before = total(english.getOrDefault(MODEL, List.of()));
+        RemovalCounts after = total(english.getOrDefault(TEMPLATES, List.of()));
+        String input = englishSites.size() + otherSites.size() + " sites, model-labelled";
+        return new ScoreReport("templates", "Site templates and the drop threshold", tables, hashes, input)
+                .withFinding(
+                        "On %d unseen English sites, templates change spam F1 from %.3f to %.3f, and %.2f%% of the story"
+                                + " characters are kept.",
+                        englishSites.size(), before.f1(), after.f1(), 100 * after.storyCharsKept());
+    }
+
+    /** Returns each method's counts for each site. */
+    Map<String, List<RemovalCounts>> bySite(List<Site> sites) throws IOException {
+        List<SiteArticle> corpus =
+                sites.stream().flatMap(site -> site.articles().stream()).toList();
+        SiteTemplates templates = TemplateLearner.of(classifier)
+                .learn(sink -> corpus.forEach(one -> sink.add(one.site(), one.article())))
+                .templates();
+        Deduplication duplicates = new Deduplication(corpus);
+        Predicate<Label> deduplication = label -> duplicates.removes(label.line());
+        Predicate<Label> model = removals(ArticleCleaner.of(classifier));
+
+        Map<String, List<RemovalCounts>> results = new LinkedHashMap<>();
+        results.put(
+                TEMPLATES, count(sites, removals(ArticleCleaner.of(classifier).withTemplates(templates))));
+        results.put(MODEL, count(sites, model));
+        results.put("model and deduplication", count(sites, model.or(deduplication)));
+        results.put("deduplication alone", count(sites, deduplication));
+        return results;
+    }
+
+    private static Predicate<Label> removals(ArticleCleaner cleaner) {
+        Map<SiteArticle, CleanedArticle> cleaned = new HashMap<>();
+        return label -> cleaned.computeIfAbsent(
+                        label.article(),
+                        one -> cleaner.forSite(one::site).withTitle(one.title()).clean(one.article()))
+                .isRemoved(label.paragraph());
+    }
+
+    private static List<RemovalCounts> count(List<Site> sites, Predicate<Label> removes) {
+        List<RemovalCounts> bySite = new ArrayList<>();
+        for (Site site : sites) {
+            RemovalCounts counts = new RemovalCounts();
+            site.labels()
+                    .forEach(label -> counts.add(
+                            label.spam(), removes.test(label), label.line().length()));
+            bySite.add(counts);
+        }
+        return bySite;
+    }
+
+    private static Table table(String title, String text, Map<String, List<RemovalCounts>> results) {
+        List<List<Object>> rows = new ArrayList<>();
+        results.forEach((method, sites) -> {
+            RemovalCounts total = total(sites);
+            Bootstrap intervals = new Bootstrap(sites.size(), ROUNDS, SEED, weights ->
+                    new double[] {RemovalCounts.sum(sites, weights).f1()});
+            double meanOfSites = sites.stream()
+                    .filter(site -> site.spam() > 0)
+                    .mapToDouble(RemovalCounts::f1)
+                    .average()
+                    .orElse(0);
+            rows.add(List.of(
+                    method.equals(TEMPLATES) ? TableValue.strong(method) : method,
+                    new Estimate(total.f1(), intervals.low(0), intervals.high(0)),
+                    meanOfSites,
+                    total.missed(),
+                    total.lost(),
+                    total.storyCharsKept()));
+        });
+        String method =
+                " Intervals are 95% intervals by site. Deduplication removes every line that occurs twice in the"
+                        + " corpus, after CCNet's normalization.";
+        String head = "Method | Spam F1 | Mean F1 of sites with spam | Spam lines missed | Story lines lost"
+                + " | Story characters kept";
+        return new Table(title, text + method, head, rows).withChart("Spam F1, higher is better", "Spam F1", "Method");
+    }
+
+    private Table thresholds(List<Example> test) {
+        double usual = classifier.model().policy().drop();
+        Map<String, List<Example>> articles = Example.byArticle(test);
+        List<List<Object>> rows = new ArrayList<>();
+        for (double threshold : DoubleStream.concat(Arrays.stream(THRESHOLDS), DoubleStream.of(usual))
+                .sorted()
+                .toArray()) {
+            ArticleCleaner cleaner = ArticleCleaner.of(classifier).dropThreshold(threshold);
+            RemovalCounts counts = new RemovalCounts();
+            for (List<Example> article : articles.values()) {
+                CleanedArticle cleaned = cleaner.clean(article.get(0).article());
+                article.stream()
+                        .filter(Example::counts)
+                        .forEach(row -> counts.add(
+                                row.label().equals("spam"),
+                                cleaned.isRemoved(row.paragraph()),
+                                row.text().length()));
+            }
+            String name = String.format(Locale.ROOT, "%.2f", threshold);
+            rows.add(List.of(
+                    threshold == usual ? TableValue.strong(name + " (default)") : name,
+                    counts.spamRemoved(),
+                    counts.storyLinesKept(),
+                    counts.storyCharsKept(),
+                    counts.f1()));
+        }
+        return new Table(
+                "Drop threshold",
+                "The model alone on the blind test set: " + articles.size()
+                        + " English articles, each from another site.",
+                "Threshold | Spam lines removed | Story lines kept | Story characters kept | Spam F1",
+                rows);
+    }
+
+    private static String describe(List<Site> sites) {
+        List<Label> labels =
+                sites.stream().flatMap(site -> site.labels().stream()).toList();
+        return String.format(
+                Locale.ROOT,
+                "Templates are learned from %,d articles of %d sites, and scored on %,d lines (%,d spam) in %d of them.",
+                sites.stream().mapToInt(site -> site.articles().size()).sum(),
+                sites.size(),
+                labels.size(),
+                labels.stream().filter(Label::spam).count(),
+                labels.stream()
+                        .map(label -> label.article().article().id())
+                        .distinct()
+                        .count());
+    }
+
+    private static RemovalCounts total(List<RemovalCounts> sites) {
+        double[] once = new double[sites.size()];
+        Arrays.fill(once, 1);
+        return RemovalCounts.sum(sites, once);
+    }
+}
