@@ -9,12 +9,12 @@ import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.finetune.FineTuner;
 
 /**
- * Holds a model adapted to a site: it is {@linkplain FineTuner fine-tuned} on the labelled articles, and remembers the
- * {@linkplain StoryLines lines that recur} in the unlabelled ones. Use {@link SiteAdapter} to adapt repeatedly.
+ * Holds a model adapted to a site: it is {@linkplain FineTuner fine-tuned} on the labelled articles, and stores the
+ * {@linkplain org.parasift.classify.SiteTemplates templates} of the unlabelled ones. Use {@link SiteAdapter} to adapt repeatedly.
  *
  * @param paragraphs the number of unlabelled paragraphs
  * @param sure how many of them the original model classifies with a probability above 0.95
- * @param recurring how many of them are lines that recur on the site
+ * @param recurring how many of them match a template
  * @param changed how many of them get a different decision from the adapted model
  */
 public record Adaptation(Model model, int paragraphs, int sure, int recurring, int changed) {

@@ -1,8 +1,8 @@
 package org.parasift.train.adapt;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,10 +11,7 @@ import java.util.TreeMap;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
-import org.parasift.features.LineMemory;
-import org.parasift.features.Page;
 import org.parasift.text.Article;
-import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.SamplingUnits;
@@ -26,7 +23,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 
 /**
- * Adapts a model to one site, repeatedly as labels arrive. Unlabelled articles supply the lines that recur on the site, and
+ * Adapts a model to one site, repeatedly as labels arrive. Unlabelled articles supply the site's templates, and
  * {@link FineTuner} learns the labels. Owned by one thread.
  */
 public final class SiteAdapter {
@@ -39,11 +36,10 @@ public final class SiteAdapter {
     private final Model model;
     private final ParagraphClassifier before;
     private final List<Article> articles;
-    private final Tokenizer tokenizer;
-    private final LineMemory recurringLines;
+    private final RecurringLines recurringLines;
     private final Map<Long, FineTuner> tunerBySeed = new HashMap<>();
 
-    /** Counts unlabelled paragraphs: all, those classified confidently, and those that recur. */
+    /** Counts unlabelled paragraphs: all, those classified confidently, and those that match a template. */
     record Unlabelled(int paragraphs, int sure, int recurring) {}
 
     /**
@@ -63,22 +59,31 @@ public final class SiteAdapter {
      * @throws IllegalArgumentException if the model cannot be adapted; see {@link Adaptation#isPossible}
      */
     public SiteAdapter(Model model, List<Article> articles) {
+        this(model, articles, Collections.nCopies(articles.size(), ""));
+    }
+
+    /**
+     * Finds the lines that recur in unlabelled articles, both in all of them and on each of their sites.
+     *
+     * @param sites the site of each article, or an empty string
+     * @throws IllegalArgumentException if the model cannot be adapted, or the lists differ in size
+     */
+    public SiteAdapter(Model model, List<Article> articles, List<String> sites) {
+        if (sites.size() != articles.size()) {
+            throw new IllegalArgumentException(sites.size() + " sites for " + articles.size() + " articles");
+        }
         if (!FineTuner.supports(model)) {
             throw new IllegalArgumentException("adaptation requires a tree model whose second label is spam");
         }
         this.model = model;
         this.before = ParagraphClassifier.of(model);
         this.articles = List.copyOf(articles);
-        this.tokenizer = model.recipe().compile(model.knowledge()).tokenizer();
-        Page page = new Page();
-        this.recurringLines = StoryLines.recurring(articles.stream()
-                .map(article -> StoryLines.of(article, page, tokenizer))
-                .toList());
+        this.recurringLines = new RecurringLines(model, articles, sites);
     }
 
     /** Adapts the model to the site, and to any articles that are {@code labelled} with the model's labels. */
     public Model adapted(Corpus labelled, long seed) {
-        Model adapted = tuner(seed).fit(labelled);
+        Model adapted = recurringLines.addTo(tuner(seed).fit(labelled), labelled.counted());
         TreeMap<String, String> manifest = new TreeMap<>(adapted.manifest());
         manifest.put("adapted.labelled", Integer.toString(labelled.counted().size()));
         manifest.put("adapted.unlabelledArticles", Integer.toString(articles.size()));
@@ -106,7 +111,8 @@ public final class SiteAdapter {
         List<Prediction> fresh = CrossValidator.DEFAULT.predictions(split.folds(), fold -> {
             List<Example> train = new ArrayList<>(taught);
             train.addAll(split.train(fold));
-            return CrossValidator.Fold.decided(tuner.fit(train), model.labels(), split.test(fold));
+            Model adapted = recurringLines.addTo(tuner.fit(train), train);
+            return CrossValidator.Fold.decided(adapted, model.labels(), split.test(fold));
         });
         List<Prediction> old = Evaluation.decisions(
                 before, model.labels(), fresh.stream().map(Prediction::example).toList());
@@ -115,8 +121,7 @@ public final class SiteAdapter {
     }
 
     private FineTuner tuner(long seed) {
-        return tunerBySeed.computeIfAbsent(
-                seed, any -> new FineTuner(model.with(model.knowledge().adding(recurringLines)), seed));
+        return tunerBySeed.computeIfAbsent(seed, any -> new FineTuner(recurringLines.base(), seed));
     }
 
     /** Counts the unlabelled paragraphs on which an adapted model decides differently. */
@@ -126,24 +131,15 @@ public final class SiteAdapter {
     }
 
     Unlabelled found() {
-        Page page = new Page();
-        Set<Long> lines = new HashSet<>();
-        for (int i = 0; i < recurringLines.size(); i++) {
-            lines.add(recurringLines.key(i));
-        }
         int paragraphs = 0;
         int sure = 0;
-        int recurring = 0;
         for (Article article : articles) {
-            page.open(article, tokenizer);
             for (Verdict verdict : before.classify(article)) {
                 paragraphs++;
                 double spam = verdict.probability(SPAM);
                 sure += spam > CONFIDENT || spam < 1 - CONFIDENT ? 1 : 0;
-                long line = LineMemory.lineKey(page, verdict.paragraph().index());
-                recurring += lines.contains(line) ? 1 : 0;
             }
         }
-        return new Unlabelled(paragraphs, sure, recurring);
+        return new Unlabelled(paragraphs, sure, recurringLines.countIn(articles));
     }
 }

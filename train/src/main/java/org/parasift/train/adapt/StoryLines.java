@@ -13,7 +13,8 @@ import org.parasift.token.Tokenizer;
 
 /**
  * Holds the hashed lines of an article, to find lines that recur on its site. Copies of a story are identified by their longest
- * paragraph and count once, so a reprinted story does not look like boilerplate.
+ * paragraph and count once, so a reprinted story does not look like boilerplate. Only models with the feature family
+ * {@code site-memory} use these counts; all others use {@link org.parasift.classify.TemplateLearner}.
  *
  * @param story the hash of the longest paragraph
  * @param lines the hashes of all lines

@@ -19,6 +19,7 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.FineTuningInputs;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Verdict;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureNames;
@@ -78,8 +79,9 @@ public final class FineTuner {
             throw new IllegalArgumentException("fine-tuning requires a tree model whose second label is spam");
         }
         this.base = base;
-        this.classifier = ParagraphClassifier.of(base);
-        this.anyTopic = ParagraphClassifier.of(base.anySubject());
+        Model withoutTemplates = base.withTemplates(SiteTemplates.NONE); // they would hide the scores to correct
+        this.classifier = ParagraphClassifier.of(withoutTemplates);
+        this.anyTopic = ParagraphClassifier.of(withoutTemplates.anySubject());
         this.known = Sketches.parse(base.manifest().getOrDefault(Evaluation.SKETCHES, ""));
         this.seed = seed;
     }

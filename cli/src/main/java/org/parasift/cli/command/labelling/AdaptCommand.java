@@ -35,11 +35,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "adapt",
         header = "Adapts a model to one site.",
-        description =
-                "Fine-tunes the model on labelled articles and remembers the lines that recur in unlabelled ones.",
+        description = "Fine-tunes the model on labelled articles and stores the site templates of unlabelled ones.",
         footer = """
 
-                Labelled articles help most; unlabelled articles alone change little. With labels, the model is \
+                Unlabelled articles alone remove the lines that recur, as the templates command does. With labels, the model is \
                 cross-validated before and after, and a model that scores worse is not written.
 
                 Examples:
@@ -85,9 +84,8 @@ public final class AdaptCommand extends BaseCommand {
     protected void run() throws IOException {
         Path to = Objects.requireNonNull(output);
         Model old = model.readNews(console);
-        List<Article> articles = UnlabelledArticles.read(console, unlabelled).stream()
-                .map(RawArticle::article)
-                .toList();
+        List<RawArticle> crawl = UnlabelledArticles.read(console, unlabelled);
+        List<Article> articles = crawl.stream().map(RawArticle::article).toList();
         if (articles.size() < MIN_ARTICLES) {
             String found = Figures.count(articles.size(), "article");
             throw new InputException(String.join(", ", unlabelled), 0, found, MIN_ARTICLES + " or more");
@@ -96,7 +94,8 @@ public final class AdaptCommand extends BaseCommand {
                 labels == null ? Corpus.EMPTY : columns.read(console, labels).spelledLike(old.labels());
         labelled.requireArticles();
         labelled.requireLabels(old.labels(), "the model", "");
-        SiteAdapter site = new SiteAdapter(old, articles);
+        SiteAdapter site = new SiteAdapter(
+                old, articles, crawl.stream().map(RawArticle::site).toList());
         Adaptation adapted = Adaptation.of(site, labelled, seed);
         StringBuilder text = new StringBuilder(text(articles, labelled, adapted));
         List<String> known = Evaluation.leaked(ParagraphClassifier.of(old), labelled);
