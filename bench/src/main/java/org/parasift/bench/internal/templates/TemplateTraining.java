@@ -30,6 +30,12 @@ public final class TemplateTraining {
     /** A site with more real or synthetic lines counts only as the square root of their number. */
     private static final double LINES_PER_SITE = 12;
 
+    /** Real lines count more than synthetic ones, especially if their site has enough articles to show how often they recur. */
+    private static final double SMALL_SITE_WEIGHT = 2;
+
+    private static final double LARGE_SITE_WEIGHT = 6;
+    private static final int LARGE_SITE_ARTICLES = 12;
+
     /** Smaller weights are left out of the file. */
     private static final double MIN_WEIGHT = 0.05;
 
@@ -54,7 +60,8 @@ public final class TemplateTraining {
         rows.forEach(row -> lines.merge(weightGroup(row), 1, Integer::sum));
         TemplateFeatures features = new TemplateFeatures();
         for (Row row : rows) {
-            double weight = Math.min(1, Math.sqrt(LINES_PER_SITE / lines.getOrDefault(weightGroup(row), 1)));
+            double weight =
+                    importance(row) * Math.min(1, Math.sqrt(LINES_PER_SITE / lines.getOrDefault(weightGroup(row), 1)));
             for (double score : row.scores()) {
                 Map<String, Double> own = new LinkedHashMap<>(features.of(row.candidate()));
                 own.put(TemplateFeatures.scoreFeature(row.candidate()), Candidate.logOdds(score));
@@ -69,6 +76,13 @@ public final class TemplateTraining {
         List<Row> rows = TrainingRows.of(corpora.training(), corpora.written(), classifier);
         return new TemplateTraining(
                 rows, corpora.hashes(), classifier.model().policy().drop());
+    }
+
+    private static double importance(Row row) {
+        if (!row.kind().equals(TrainingSamples.REAL)) {
+            return 1;
+        }
+        return row.candidate().counts().site().articles() < LARGE_SITE_ARTICLES ? SMALL_SITE_WEIGHT : LARGE_SITE_WEIGHT;
     }
 
     private static String weightGroup(Row row) {

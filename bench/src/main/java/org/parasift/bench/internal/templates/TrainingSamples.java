@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -32,6 +31,10 @@ final class TrainingSamples {
 
     private static final String TRANSLITERATED = ", transliterated";
     private static final List<Integer> SIZES = List.of(8, 20, 50);
+
+    /** The number of corpora on one subject that are drawn from a large site, for each size. */
+    private static final int SUBJECTS = 4;
+
     private static final List<Kind> WRITTEN_KINDS =
             List.of(Kind.HEADING, Kind.HEADING, Kind.ANSWER, Kind.PROMPT, Kind.PROMPT, Kind.LABEL, Kind.DATELINE);
 
@@ -45,6 +48,7 @@ final class TrainingSamples {
     private final Function<Article, List<Verdict>> classifier;
     private final WrittenLines written;
     private final Random random;
+    private final Map<String, Set<String>> wordsOfText = new HashMap<>();
     private final TemplateKeys keys = new TemplateKeys();
 
     /**
@@ -85,34 +89,69 @@ final class TrainingSamples {
                 addFixedSentences(all.subList(0, used), unrelated.articles(), samples);
                 addWrittenLines(all.subList(0, used), others, samples);
             }
+            for (int i = 0; i < SUBJECTS && 3 * size < all.size(); i++) {
+                addOneSubject(all, size, samples);
+            }
         }
         return samples;
     }
 
     /** Reuses sentences of one article in the most similar articles, as agencies do during a long conflict. */
     private void addBackground(List<SiteArticle> corpus, List<SiteArticle> donors, List<Sample> samples) {
-        List<SiteArticle> articles = new ArrayList<>(corpus);
+        List<SiteArticle> articles = corpus;
         List<Labelled> labels = new ArrayList<>();
-        SiteArticle donor = pick(donors);
-        List<String> sentences = storySentences(donor);
+        List<String> sentences = storySentences(pick(donors));
         for (int i = 0; i < Math.min(2, sentences.size()); i++) {
             String sentence = sentences.remove(random.nextInt(sentences.size()));
-            Set<String> words = words(sentence);
-            articles.sort(
-                    Comparator.comparingLong(article -> -words(article.article().text()).stream()
-                            .filter(words::contains)
-                            .count()));
             int most = Math.max(3, articles.size() * 6 / 10);
             int count = 3 + (int) Math.round((most - 3) * random.nextDouble() * random.nextDouble());
-            boolean atEnd = random.nextInt(3) == 0;
-            for (int a = 0; a < count; a++) {
-                int end = endOfStory(articles.get(a));
-                int at = atEnd ? end : Math.min(end, 1 + end / 3 + random.nextInt(1 + end - end / 3));
-                articles.set(a, inserted(articles.get(a), at, List.of(sentence)));
-            }
+            articles = withBackground(mostSimilarFirst(articles, words(sentence)), sentence, count);
             labels.add(new Labelled(sentence, Match.WORDS, false));
         }
         addBothLanguages("background", articles, labels, samples);
+    }
+
+    /** Selects the articles that share the most names with a sentence, and reuses it in most of them. */
+    private void addOneSubject(List<SiteArticle> site, int size, List<Sample> samples) {
+        SiteArticle donor = pick(site);
+        List<SiteArticle> others =
+                site.stream().filter(one -> !one.equals(donor)).toList();
+        List<String> sentences = storySentences(donor);
+        Collections.shuffle(sentences, random);
+        for (String sentence : sentences) {
+            Set<String> names = words(sentence);
+            names.removeIf(word -> !Character.isUpperCase(word.charAt(0)));
+            List<SiteArticle> corpus = mostSimilarFirst(others, names).subList(0, size);
+            if (names.size() > 1 && 2 * shared(corpus.get(size - 1), names) >= names.size()) {
+                int count = Math.min(size, (int) (size * (0.5 + 0.7 * random.nextDouble())));
+                List<Labelled> labels = List.of(new Labelled(sentence, Match.WORDS, false));
+                addBothLanguages("one subject", withBackground(corpus, sentence, count), labels, samples);
+                return;
+            }
+        }
+    }
+
+    /** Inserts a sentence into the later part or at the end of the first stories. */
+    private List<SiteArticle> withBackground(List<SiteArticle> corpus, String sentence, int count) {
+        List<SiteArticle> articles = new ArrayList<>(corpus);
+        boolean atEnd = random.nextInt(3) == 0;
+        for (int a = 0; a < count; a++) {
+            int end = endOfStory(articles.get(a));
+            int at = atEnd ? end : Math.min(end, 1 + end / 3 + random.nextInt(1 + end - end / 3));
+            articles.set(a, inserted(articles.get(a), at, List.of(sentence)));
+        }
+        return articles;
+    }
+
+    private List<SiteArticle> mostSimilarFirst(List<SiteArticle> articles, Set<String> words) {
+        return articles.stream()
+                .sorted(Comparator.comparingLong(article -> -shared(article, words)))
+                .toList();
+    }
+
+    private long shared(SiteArticle article, Set<String> words) {
+        Set<String> own = wordsOfText.computeIfAbsent(article.article().text(), TrainingSamples::words);
+        return words.stream().filter(own::contains).count();
     }
 
     /** Replaces the stories of some or all articles with versions of one story, which share part of their text. */
@@ -255,8 +294,8 @@ final class TrainingSamples {
     }
 
     private static Set<String> words(String text) {
-        Set<String> words = new HashSet<>(List.of(text.toLowerCase(Locale.ROOT).split("[\\s\\p{P}]+", -1)));
-        words.removeIf(word -> word.length() < 5);
+        Set<String> words = new HashSet<>(List.of(text.split("[\\s\\p{P}]+", -1)));
+        words.removeIf(word -> word.length() < 4);
         return words;
     }
 

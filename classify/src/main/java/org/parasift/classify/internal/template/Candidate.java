@@ -16,6 +16,7 @@ public final class Candidate {
     private int beforeProse;
     private long logOdds;
     private long overlap;
+    private long nameOverlap;
 
     Candidate(LineCounts counts) {
         this.counts = counts;
@@ -27,6 +28,7 @@ public final class Candidate {
         beforeProse += seen.beforeProse() ? 1 : 0;
         logOdds += Math.round(SCALE * logOdds(seen.score()));
         overlap += Math.round(SCALE * seen.overlap());
+        nameOverlap += Math.round(SCALE * seen.nameOverlap());
         if (observations == 1
                 || seen.article() < lineArticle
                 || (seen.article() == lineArticle && seen.line().compareTo(line) < 0)) {
@@ -63,6 +65,11 @@ public final class Candidate {
     /** Returns the mean {@link Observation#overlap}. */
     public double meanOverlap() {
         return overlap / SCALE / observations;
+    }
+
+    /** Returns the mean {@link Observation#nameOverlap}. */
+    public double meanNameOverlap() {
+        return nameOverlap / SCALE / observations;
     }
 
     /** Returns the fraction of the observations that are {@link Observation#beforeProse}. */

@@ -76,7 +76,7 @@ public final class Candidates {
                 .toList();
         keys = byKey.stream().mapToLong(candidate -> candidate.counts().key()).toArray();
         return new ExampleArticles(
-                collected.stream().mapToLong(LineCounts::example).sorted().toArray(), keys);
+                collected.stream().flatMapToLong(LineCounts::examples).sorted().toArray(), keys);
     }
 
     /** Adds an observation from one of the example articles. */

@@ -28,6 +28,7 @@ public final class ExampleArticles implements Serializable {
     private static final int STEM_CHARS = 5;
 
     private static final int HANGUL_STEM_CHARS = 2;
+    private static final int NAME_CHARS = 4;
     private static final int MIN_PROSE_CHARS = 50;
 
     private final long[] fingerprints;
@@ -69,6 +70,7 @@ public final class ExampleArticles implements Serializable {
                         verdict.probability(dropLabel),
                         otherLanguage,
                         overlap(stems(article.text(), line.tokens()), story),
+                        overlap(names(article.text(), line.tokens()), story),
                         isProse(verdicts, paragraph.index() + 1, dropLabel)));
             }
         }
@@ -81,13 +83,14 @@ public final class ExampleArticles implements Serializable {
                 && verdicts.get(index).probability(dropLabel) <= 0.5;
     }
 
-    /** Returns the stems of the lines that do not recur. */
+    /** Returns the stems and names of the lines that do not recur. */
     private Set<Long> storyStems(long site, Article article, TemplateKeys line) {
         Set<Long> story = new HashSet<>();
         for (Paragraph paragraph : article.paragraphs()) {
             line.open(article.text(), paragraph.start(), paragraph.end());
             if (recurringKeys(site, line).isEmpty()) {
                 story.addAll(stems(article.text(), line.tokens()));
+                story.addAll(names(article.text(), line.tokens()));
             }
         }
         return story;
@@ -120,6 +123,18 @@ public final class ExampleArticles implements Serializable {
             }
         }
         return stems;
+    }
+
+    /** Hashes the starts of the capitalized words. */
+    private static Set<Long> names(String text, Tokens tokens) {
+        Set<Long> names = new HashSet<>();
+        for (int i = 0; i < tokens.size(); i++) {
+            int start = tokens.start(i);
+            if (tokens.end(i) - start >= NAME_CHARS && Character.isUpperCase(text.charAt(start))) {
+                names.add(Tokenizer.hash(text.substring(start, start + NAME_CHARS)));
+            }
+        }
+        return names;
     }
 
     private static double overlap(Set<Long> line, Set<Long> story) {

@@ -150,6 +150,7 @@ public final class LineCounter implements Closeable {
         private int last;
         private long repeats;
         private long example = Long.MAX_VALUE;
+        private long secondExample = Long.MIN_VALUE;
 
         void add(Line line, int articleSite, long articleWeight, long fingerprint) {
             match = line.match();
@@ -164,6 +165,7 @@ public final class LineCounter implements Closeable {
             last += line.position() == ArticleLines.UNIT ? 1 : 0;
             repeats += line.repeats();
             example = Math.min(example, fingerprint);
+            secondExample = Math.max(secondExample, fingerprint);
         }
 
         LineCounts counts(long key, LineCounts.Site totals) {
@@ -180,7 +182,8 @@ public final class LineCounter implements Closeable {
                     first,
                     last,
                     repeats,
-                    example);
+                    example,
+                    secondExample);
         }
     }
 }

@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.template;
 
+import java.util.stream.LongStream;
 import org.parasift.classify.Template.Match;
 
 /**
@@ -15,6 +16,7 @@ import org.parasift.classify.Template.Match;
  * @param last the number of articles in which it is {@link ArticleLines#UNIT}
  * @param repeats the sum of the repeats
  * @param example the smallest fingerprint of the articles
+ * @param secondExample the greatest one
  */
 public record LineCounts(
         Site site,
@@ -29,7 +31,8 @@ public record LineCounts(
         int first,
         int last,
         long repeats,
-        long example) {
+        long example,
+        long secondExample) {
     /** The number of articles in which a line must appear. */
     public static final int MIN_ARTICLES = 3;
 
@@ -38,6 +41,8 @@ public record LineCounts(
 
     /** Longer lines are never templates. */
     private static final int MAX_LENGTH = 4000;
+
+    private static final int MIN_SENTENCE_LENGTH = 50;
 
     /** A loose match must cover this many different lines, or else it adds nothing to the strict one. */
     private static final int MIN_VARIANTS = 3;
@@ -49,6 +54,11 @@ public record LineCounts(
      * @param weight the sum of their weights
      */
     public record Site(String name, int articles, long weight) {}
+
+    /** Returns the fingerprints of the articles to observe. A sentence needs two, because its overlap with a story varies. */
+    LongStream examples() {
+        return maxLength >= MIN_SENTENCE_LENGTH ? LongStream.of(example, secondExample) : LongStream.of(example);
+    }
 
     /** Returns whether the line recurs often enough to be considered. */
     boolean recurs() {

@@ -9,6 +9,7 @@ package org.parasift.classify.internal.template;
  * @param score the spam probability that the model gives the line
  * @param otherLanguage whether the model could not read the line's words
  * @param overlap the fraction of the line's longer words that the article's own story uses too
+ * @param nameOverlap the same for its capitalized words
  * @param beforeProse whether the next line looks like a sentence of the story, as it does after a sub-heading
  */
 public record Observation(
@@ -18,4 +19,5 @@ public record Observation(
         double score,
         boolean otherLanguage,
         double overlap,
+        double nameOverlap,
         boolean beforeProse) {}

@@ -35,6 +35,10 @@ public final class TemplateFeatures {
             "majority-of-many",
             "originality",
             "overlap",
+            "name-overlap",
+            "majority-overlap",
+            "majority-name-overlap",
+            "majority-spread",
             "position",
             "spread",
             "first",
@@ -95,6 +99,12 @@ public final class TemplateFeatures {
         features.put("first", counts.first() / articles);
         features.put("last", counts.last() / articles);
         features.put("overlap", line.meanOverlap());
+        features.put("name-overlap", line.meanNameOverlap());
+        // A sentence in most articles is still part of their stories if it shares their words, or has no fixed place.
+        double majority = features.getOrDefault("majority-of-many", 0.0);
+        for (String name : List.of("overlap", "name-overlap", "spread")) {
+            features.put("majority-" + name, majority * features.getOrDefault(name, 0.0));
+        }
         features.put("before-prose", line.fractionBeforeProse());
     }
 

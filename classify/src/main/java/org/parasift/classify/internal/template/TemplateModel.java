@@ -16,7 +16,7 @@ import org.parasift.classify.internal.weights.Logistic;
  */
 public final class TemplateModel {
     /** The probability from which a line is dropped. It was selected by cross-validation to protect story text. */
-    public static final double THRESHOLD = 0.75;
+    public static final double THRESHOLD = 0.7;
 
     private static final double THRESHOLD_LOG_ODDS = Candidate.logOdds(THRESHOLD);
 
