@@ -57,9 +57,11 @@ class RecurringLinesTest {
     @Test
     void theSiteIsIgnoredWithoutAMemory() {
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
-        assertThat(classifier.forSite(() -> {
-                    throw new AssertionError("asked");
-                }))
-                .isSameAs(classifier);
+        assertThat(classifier
+                        .forSite(() -> {
+                            throw new AssertionError("asked");
+                        })
+                        .classify(ARTICLE))
+                .hasToString(classifier.classify(ARTICLE).toString());
     }
 }

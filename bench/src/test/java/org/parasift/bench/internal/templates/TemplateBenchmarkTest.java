@@ -1,0 +1,68 @@
+package org.parasift.bench.internal.templates;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.parasift.bench.internal.templates.SiteCorpora.Label;
+import org.parasift.bench.internal.templates.SiteCorpora.Site;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.template.TemplateModel;
+import org.parasift.text.Article;
+
+class TemplateBenchmarkTest {
+    private static final Path LABELS = Path.of("../train/labels");
+    private static final String HEADING = "What happens next?";
+    private static final String FOOTER = "The Harbor Ledger has covered diplomacy in the region since 1998.";
+
+    /** Returns a site of twelve model-written stories, each with a sub-heading and a footer. */
+    private static Site site(int number) throws IOException {
+        List<String> briefs = Pattern.compile("\"text\": \"([^\"\\\\]+)\"")
+                .matcher(Files.readString(LABELS.resolve("synthetic/briefs.jsonl")))
+                .results()
+                .map(match -> match.group(1))
+                .skip(number * 24L)
+                .toList();
+        List<SiteArticle> articles = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            List<String> lines = List.of(briefs.get(2 * i), HEADING, briefs.get(2 * i + 1), FOOTER);
+            articles.add(new SiteArticle("site" + number, "Story " + i, Article.of(number + "-" + i, lines)));
+        }
+        List<Label> labels = List.of(
+                new Label(articles.get(0), 1, Match.WORDS, false), new Label(articles.get(0), 3, Match.WORDS, true));
+        return new Site("site" + number, articles, labels);
+    }
+
+    @Test
+    void deduplicationLosesTheSubHeadingAndTemplatesDoNot() throws IOException {
+        Map<String, List<RemovalCounts>> results =
+                new TemplateBenchmark(ParagraphClassifier.builtIn()).bySite(List.of(site(0)));
+        assertThat(results.get("model and site templates").get(0).f1()).isEqualTo(1);
+        RemovalCounts deduplication = results.get("deduplication alone").get(0);
+        assertThat(List.of(deduplication.missed(), deduplication.lost())).containsExactly(0L, 1L);
+    }
+
+    @Test
+    void trainingLearnsTheLabelsAndIsRepeatable() throws IOException {
+        String weights = train();
+        TemplateModel model = TemplateModel.parse(weights);
+        assertThat(model.logOdds(Map.of("word:ledger", 1.0))).isPositive();
+        assertThat(model.logOdds(Map.of("word:happens", 1.0))).isNegative();
+        assertThat(train()).isEqualTo(weights);
+    }
+
+    private static String train() throws IOException {
+        WrittenLines written = WrittenLines.read(LABELS.resolve("templates/written.txt"));
+        List<TrainingRows.Row> rows =
+                TrainingRows.of(List.of(site(0), site(1), site(2)), written, ParagraphClassifier.builtIn());
+        return new TemplateTraining(rows, new TreeMap<>(), 0.78).weightsFile();
+    }
+}

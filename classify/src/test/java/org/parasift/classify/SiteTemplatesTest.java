@@ -1,0 +1,149 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
+import org.parasift.text.Article;
+
+class SiteTemplatesTest {
+    private static final String LEAD =
+            "Russia and Ukraine exchanged prisoners on Monday after talks in Istanbul, the two defence ministries said.";
+    private static final String SENTENCE =
+            "The ministers will meet again in Istanbul next month to discuss a ceasefire.";
+    private static final String PROMPT = "Sign up for our newsletter";
+    private static final Article ARTICLE = Article.of("a", List.of(LEAD, SENTENCE, PROMPT));
+
+    private static ArticleCleaner cleaner(Template... templates) {
+        return ArticleCleaner.builtIn().withTemplates(SiteTemplates.of(List.of(templates)));
+    }
+
+    private static Template learned(String site, String line, double minScore) {
+        return new Template(site, line, Match.WORDS, Action.DROP, 58, 60, 0.95, minScore);
+    }
+
+    @Test
+    void aTemplateAppliesOnlyToItsSite() {
+        ArticleCleaner cleaner = cleaner(learned("a.example", SENTENCE, 0));
+        assertThat(cleaner.forSite(() -> "https://www.A.example/story")
+                        .clean(ARTICLE)
+                        .text())
+                .isEqualToIgnoringNewLines(LEAD);
+        assertThat(cleaner.forSite(() -> "b.example").clean(ARTICLE).isRemoved(1))
+                .isFalse();
+        assertThat(cleaner.clean(ARTICLE).isRemoved(1)).isFalse();
+    }
+
+    @Test
+    void theSiteMayBeSelectedBeforeTheTemplates() {
+        SiteTemplates templates = SiteTemplates.of(List.of(learned("a.example", SENTENCE, 0)));
+        ArticleCleaner cleaner = ArticleCleaner.builtIn().forSite(() -> "a.example");
+        assertThat(cleaner.withTemplates(templates).clean(ARTICLE).isRemoved(1)).isTrue();
+    }
+
+    @Test
+    void aRemovalHasAProbabilityAReasonAndAnExplanation() {
+        Template template = learned("", SENTENCE, 0);
+        CleanedArticle cleaned = cleaner(template).clean(ARTICLE);
+        assertThat(cleaned.verdicts().get(1).basis()).isEqualTo(Basis.TEMPLATE);
+        assertThat(cleaned.verdicts().get(1).probability("spam")).isCloseTo(0.95, within(1e-9));
+        assertThat(cleaned.removed().get(0).reason()).isEqualTo("in 58 of 60 articles of this site");
+        assertThat(cleaned.template(1)).contains(template);
+        assertThat(cleaned.template(2)).isEmpty();
+        Explanation explanation = ParagraphClassifier.builtIn()
+                .withTemplates(SiteTemplates.of(List.of(template)))
+                .explain(ARTICLE, 1);
+        assertThat(explanation.reasons().stream()
+                        .mapToDouble(Reason::contribution)
+                        .sum())
+                .isEqualTo(explanation.score());
+    }
+
+    @Test
+    void aLineBelowTheMinimumScoreStays() {
+        assertThat(cleaner(learned("", SENTENCE, 0.5)).clean(ARTICLE).isRemoved(1))
+                .isFalse();
+    }
+
+    @Test
+    void keepOverridesTheModelAndAutoDoesNothing() {
+        assertThat(cleaner(Template.of("", PROMPT, Action.KEEP)).clean(ARTICLE).removed())
+                .isEmpty();
+        assertThat(cleaner(Template.of("", PROMPT, Action.AUTO)).clean(ARTICLE).verdicts())
+                .hasToString(ArticleCleaner.builtIn().clean(ARTICLE).verdicts().toString());
+    }
+
+    @Test
+    void theMoreSpecificTemplateWinsAndPhrasesWinOverBoth() {
+        ArticleCleaner cleaner = cleaner(Template.of("", SENTENCE, Action.KEEP), learned("a.example", SENTENCE, 0))
+                .forSite(() -> "a.example");
+        assertThat(cleaner.clean(ARTICLE).isRemoved(1)).isTrue();
+        assertThat(cleaner.keep("meet again").clean(ARTICLE).isRemoved(1)).isFalse();
+        assertThat(cleaner(learned("", SENTENCE, 0), Template.of("", SENTENCE, Action.KEEP))
+                        .clean(ARTICLE)
+                        .isRemoved(1))
+                .isFalse();
+    }
+
+    @Test
+    void anArticlesOwnHeadlineStays() {
+        String headline = "Russia and Ukraine exchange prisoners after Istanbul talks";
+        Article article = Article.of("a", List.of(headline, LEAD, SENTENCE));
+        ArticleCleaner cleaner = cleaner(learned("", headline, 0));
+        assertThat(cleaner.withTitle(headline).clean(article).isRemoved(0)).isFalse();
+        assertThat(cleaner.withTitle("Ceasefire talks resume").clean(article).isRemoved(0))
+                .isTrue();
+    }
+
+    @Test
+    void aFragmentIsNotCutOutOfASentence() {
+        Article broken = Article.of(
+                "a",
+                List.of(LEAD, "The ministers will meet again in", "the capital", "next month to discuss a ceasefire."));
+        CleanedArticle cleaned = cleaner(learned("", "the capital", 0)).clean(broken);
+        assertThat(cleaned.verdicts().get(2).basis()).isEqualTo(Basis.JOINED_LINES);
+        assertThat(cleaned.removed()).isEmpty();
+    }
+
+    @Test
+    void anOffTopicArticleIsRemovedWhole() {
+        Article sport = Article.of(
+                "a",
+                List.of(
+                        "Arsenal beat Chelsea 3-1 on Saturday as their striker scored twice to go top of the Premier League.",
+                        PROMPT));
+        assertThat(cleaner(Template.of("", PROMPT, Action.KEEP)).clean(sport).isDroppedAsOffTopic())
+                .isTrue();
+    }
+
+    @Test
+    void templatesAreStoredInTheModel() throws IOException {
+        List<Template> templates = List.of(
+                learned("a.example", SENTENCE, 0.001),
+                new Template("", "Baca juga: berita", Match.PREFIX, Action.KEEP, 0, 0, 0, 0));
+        Model model = ParagraphClassifier.builtIn().model().withTemplates(SiteTemplates.of(templates));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ModelFile.write(model, bytes);
+        assertThat(ByteBuffer.wrap(bytes.toByteArray()).getInt(8))
+                .as("format version")
+                .isEqualTo(5);
+        assertThat(ModelFile.read(new ByteArrayInputStream(bytes.toByteArray()))
+                        .templates()
+                        .list())
+                .isEqualTo(templates);
+    }
+
+    @Test
+    void aTemplateThatCanMatchNothingIsRefused() {
+        assertThatThrownBy(() -> SiteTemplates.of(List.of(Template.of("", "* * *", Action.DROP))))
+                .hasMessage("the line '* * *' has no words");
+    }
+}

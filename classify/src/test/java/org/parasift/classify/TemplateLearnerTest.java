@@ -1,0 +1,143 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.text.Article;
+
+class TemplateLearnerTest {
+    private static final String SITE = "ledger.example";
+    private static final String FOOTER =
+            "The Harbor Ledger has covered diplomacy, defence and trade across the region since 1998 from three capitals.";
+    private static final List<String> NAMES = List.of("Ann Lee", "Bo Chan", "Carl Diaz", "Eva Roth", "Omar Haddad");
+
+    private static SiteTemplates learn(List<List<String>> stories) throws IOException {
+        return TemplateLearner.builtIn()
+                .learn(sink -> stories.forEach(story -> sink.add(SITE, Article.of("", story))))
+                .templates();
+    }
+
+    private static List<String> dropped(List<List<String>> stories) throws IOException {
+        return learn(stories).list().stream()
+                .filter(template -> template.action() == Template.Action.DROP)
+                .map(Template::line)
+                .toList();
+    }
+
+    private static List<List<String>> with(List<List<String>> stories, int count, int at, IntFunction<String> line) {
+        IntStream.range(0, count).forEach(i -> stories.get(i).add(at, line.apply(i)));
+        return stories;
+    }
+
+    @Test
+    void aFooterThatReadsLikeNewsIsRemovedWithItsCount() throws IOException {
+        List<List<String>> stories = with(Briefs.stories(30, "."), 28, 3, i -> FOOTER);
+        ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().withTemplates(learn(stories));
+        CleanedArticle cleaned = cleaner.forSite(() -> SITE).clean(Article.of("", stories.get(0)));
+        assertThat(cleaned.isRemoved(3)).isTrue();
+        assertThat(cleaned.removed())
+                .last()
+                .extracting(RemovedSpan::reason)
+                .isEqualTo("in 28 of 30 articles of this site");
+    }
+
+    @Test
+    void linesThatDifferInANameAndDateMatch() throws IOException {
+        IntFunction<String> credit = i -> NAMES.get(i % 5) + " wrote this piece for our edition of " + (i + 1) + " "
+                + List.of("March", "May", "June").get(i % 3) + " 2024.";
+        SiteTemplates templates = learn(with(Briefs.stories(15, "."), 15, 3, credit));
+        List<String> unseen = new ArrayList<>(Briefs.about("Sudan").subList(0, 3));
+        unseen.add("Li Wei wrote this piece for our edition of 30 December 2026.");
+        CleanedArticle cleaned = ArticleCleaner.builtIn()
+                .anyTopic()
+                .withTemplates(templates)
+                .forSite(() -> SITE)
+                .clean(Article.of("", unseen));
+        assertThat(cleaned.template(3)).map(Template::match).contains(Template.Match.NAMES);
+    }
+
+    @Test
+    void copiesOfAStoryAreNotTemplates() throws IOException {
+        List<List<String>> stories = Briefs.stories(4, ".");
+        stories.addAll(Collections.nCopies(20, stories.get(0)));
+        assertThat(learn(stories).list()).isEmpty();
+    }
+
+    @Test
+    void snapshotsOfALiveBlogAreNotTemplates() throws IOException {
+        List<String> entries = Briefs.about("Ukrain");
+        List<List<String>> growing = new ArrayList<>();
+        List<List<String>> sliding = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            growing.add(entries.subList(12 - i, 16));
+            List<String> window = new ArrayList<>(entries.subList(0, 1));
+            window.addAll(entries.subList(1 + 2 * i, 7 + 2 * i));
+            sliding.add(window);
+        }
+        assertThat(dropped(growing)).isEmpty();
+        assertThat(dropped(sliding)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 8, 12})
+    void aBackgroundSentenceStays(int count) throws IOException {
+        String background =
+                "Russia launched its full-scale invasion of Ukraine in February 2022 and now holds a fifth of it.";
+        assertThat(dropped(with(Briefs.stories(12, "Ukrain|Russia"), count, 2, i -> background)))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"What this means", "Will it work?", "Why now", "Yes.", "I don't think so."})
+    void subHeadingsAndShortAnswersStay(String line) throws IOException {
+        assertThat(dropped(with(Briefs.stories(30, "."), 15, 2, i -> line))).isEmpty();
+    }
+
+    @Test
+    void datelinesStay() throws IOException {
+        List<List<String>> stories = Briefs.stories(20, ".");
+        stories.forEach(story -> story.set(0, "ADDIS ABABA (Reuters) - " + story.get(0)));
+        assertThat(dropped(stories)).isEmpty();
+        assertThat(dropped(with(Briefs.stories(20, "."), 20, 0, i -> "ADDIS ABABA —")))
+                .isEmpty();
+    }
+
+    @Test
+    void theResultDoesNotDependOnOrderOrThreads() throws IOException {
+        List<List<String>> stories = with(Briefs.stories(40, "."), 35, 3, i -> FOOTER);
+        with(stories, 20, 0, i -> "By " + NAMES.get(i % 5));
+        List<Template> expected = learn(stories).list();
+        Collections.shuffle(stories, new Random(1));
+        TemplateLearner.Result parallel = TemplateLearner.builtIn()
+                .learn(sink -> stories.parallelStream().forEach(story -> sink.add(SITE, Article.of("", story))));
+        assertThat(parallel.templates().list()).hasSizeGreaterThan(2).isEqualTo(expected);
+    }
+
+    @Test
+    void theResultCountsArticlesAndSites() throws IOException {
+        TemplateLearner.Result result = TemplateLearner.builtIn().learn(sink -> {
+            sink.add("https://www.a.example/1", Article.of("", List.of("One.")));
+            sink.add("A.example", Article.of("", List.of()));
+            sink.add(" ", Article.of("", List.of("Two.")));
+        });
+        assertThat(List.of(result.articles(), (long) result.sites(), result.withoutSite()))
+                .containsExactly(3L, 1L, 1L);
+    }
+
+    @Test
+    void aModelWithoutASpamLabelIsRefused() {
+        assertThatThrownBy(() -> TemplateLearner.of(ParagraphClassifier.of(Models.threeLabels())))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("two labels");
+    }
+}
