@@ -13,10 +13,8 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
-import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.OriginalRecords;
@@ -32,7 +30,7 @@ final class Rejects implements Closeable {
     private final Path path;
     private final boolean isFolder;
     private final @Nullable OutputFormat named;
-    private @Nullable OutputFolder folder;
+    private @Nullable RejectsFolder folder;
     private @Nullable OriginalRecords records;
     private RecordOutput out = new RecordOutput(OutputStream.nullOutputStream(), "");
     private JsonArray array = new JsonArray(false, false);
@@ -54,7 +52,7 @@ final class Rejects implements Closeable {
     /** Opens the folder, or takes the file's output from {@code files} at the given index. */
     void open(@Nullable OutputFiles files, int index) throws IOException {
         if (isFolder || files == null) {
-            folder = OutputFolder.open(path, "");
+            folder = new RejectsFolder(path);
         } else {
             out = files.out(index);
             array = new JsonArray(named == OutputFormat.JSON, files.isContinued(index));
@@ -79,23 +77,11 @@ final class Rejects implements Closeable {
         if (folder == null) {
             String record = records(text).next(text, rejected);
             out.write(result == null ? "" : array.next(record));
+        } else if (result == null) {
+            folder.skip(text);
         } else if (rejected) {
-            copy(text, folder, guard);
+            folder.add(text, guard);
         }
-    }
-
-    private void copy(Document.Text text, OutputFolder into, OverwriteGuard guard) throws IOException {
-        Format input = text.origin().format();
-        Path source = Path.of(text.origin().file());
-        boolean wholeFile = (input == Format.HTML || input == Format.MHTML) && Files.isRegularFile(source);
-        OutputFormat format = OriginalRecords.closestTo(input);
-        String name = wholeFile ? text.origin().folder() + source.getFileName() : into.name(text) + format.suffix();
-        Optional<String> conflict =
-                into.take(name) ? guard.conflict(path.resolve(name)) : Optional.of("another record");
-        if (conflict.isPresent()) {
-            throw new IOException(name + ": --rejects would overwrite " + conflict.get());
-        }
-        into.write(name, wholeFile ? Files.readAllBytes(source) : OriginalRecords.file(text, format));
     }
 
     void end() throws IOException {

@@ -1,0 +1,121 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.Format;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.OriginalRecords;
+
+/**
+ * A folder with one file per rejected article. A page or message is copied whole, once for all its articles.
+ *
+ * <p>A file may be the only copy of an article that an earlier run removed from its input, so none is ever replaced. If a name is in
+ * use, the next free one of {@code a-2.csv}, {@code a-3.csv} and so on is taken. A file of an earlier run that already has the right
+ * content is reused, so repeating or resuming a run adds no duplicates.
+ */
+final class RejectsFolder implements Closeable {
+    private static final Pattern SUFFIX = Pattern.compile("(?i)(\\.[^./]+)?(\\.(gz|zst|xz|br))?$");
+
+    private final Path path;
+    private final OutputFolder folder;
+
+    /** The last number that this run has used for each name. */
+    private final Map<String, Integer> numbers = new HashMap<>();
+
+    /** The input file of the last article that was saved. A file's articles arrive consecutively. */
+    private String lastSource = "";
+
+    RejectsFolder(Path path) throws IOException {
+        this.path = path;
+        this.folder = OutputFolder.open(path, "");
+    }
+
+    /** Saves a rejected article. */
+    void add(Document.Text text, OverwriteGuard guard) throws IOException {
+        if (isAlreadyCopied(text)) {
+            return;
+        }
+        String name = name(text);
+        Optional<String> conflict = guard.conflict(path.resolve(name));
+        if (conflict.isPresent()) {
+            throw new IOException(name + ": --rejects would overwrite " + conflict.get());
+        }
+        byte[] content = content(text);
+        String file;
+        do {
+            file = numbered(name, numbers.merge(name, 1, Integer::sum));
+        } while (!isAvailable(file, content, guard) || !folder.take(file));
+        if (!folder.has(file)) {
+            folder.write(file, content);
+        }
+        lastSource = text.origin().file();
+    }
+
+    /** Reserves the file of an article that an interrupted run has finished, if that run rejected it. */
+    void skip(Document.Text text) throws IOException {
+        String name = name(text);
+        int number = numbers.getOrDefault(name, 0) + 1;
+        String file = numbered(name, number);
+        if (!isAlreadyCopied(text) && folder.has(file) && hasContent(file, content(text)) && folder.take(file)) {
+            numbers.put(name, number);
+            lastSource = text.origin().file();
+        }
+    }
+
+    private boolean isAlreadyCopied(Document.Text text) {
+        return isCopiedWhole(text) && text.origin().file().equals(lastSource);
+    }
+
+    private static boolean isCopiedWhole(Document.Text text) {
+        Format input = text.origin().format();
+        return (input == Format.HTML || input == Format.MHTML) && Files.isRegularFile(source(text));
+    }
+
+    private String name(Document.Text text) {
+        return isCopiedWhole(text)
+                ? text.origin().folder() + source(text).getFileName()
+                : folder.name(text) + format(text).suffix();
+    }
+
+    private byte[] content(Document.Text text) throws IOException {
+        return isCopiedWhole(text) ? Files.readAllBytes(source(text)) : OriginalRecords.file(text, format(text));
+    }
+
+    private static Path source(Document.Text text) {
+        return Path.of(text.origin().file());
+    }
+
+    private static OutputFormat format(Document.Text text) {
+        return OriginalRecords.closestTo(text.origin().format());
+    }
+
+    private static String numbered(String name, int number) {
+        return number == 1 ? name : SUFFIX.matcher(name).replaceFirst("-" + number + "$0");
+    }
+
+    private boolean isAvailable(String file, byte[] content, OverwriteGuard guard) throws IOException {
+        return guard.conflict(path.resolve(file)).isEmpty() && (!folder.has(file) || hasContent(file, content));
+    }
+
+    private boolean hasContent(String file, byte[] content) throws IOException {
+        Path existing = path.resolve(file);
+        return Files.isRegularFile(existing)
+                && Files.size(existing) == content.length
+                && Arrays.equals(Files.readAllBytes(existing), content);
+    }
+
+    @Override
+    public void close() throws IOException {
+        folder.close();
+    }
+}
