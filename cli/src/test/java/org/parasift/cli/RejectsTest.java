@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.parasift.cli.Samples.FOOTBALL;
 import static org.parasift.cli.Samples.TALKS;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,6 +84,22 @@ class RejectsTest {
         }
         assertThat(files("rejects").values())
                 .containsExactlyInAnyOrder(HEADER + Samples.row("7", FOOTBALL), HEADER + Samples.row("7", REMATCH));
+    }
+
+    @Test
+    void eachParagraphRowIsAnElementOfAJsonArray() throws IOException {
+        List<String> paragraphs = FOOTBALL.lines().toList();
+        StringBuilder rows = new StringBuilder("article,paragraph,text\n");
+        for (String id : List.of("a", "b")) {
+            for (int i = 0; i < paragraphs.size(); i++) {
+                rows.append(id + "," + i + ",\"" + paragraphs.get(i) + "\"\n");
+            }
+        }
+        Path rejects = root.resolve("rejects.json");
+        clean(rows.toString(), "-", "--rejects", rejects);
+        assertThat(new ObjectMapper().readTree(rejects.toFile()))
+                .extracting(row -> row.path("text").asText())
+                .isEqualTo((FOOTBALL + "\n" + FOOTBALL).lines().toList());
     }
 
     private String clean(String input, Object... arguments) {

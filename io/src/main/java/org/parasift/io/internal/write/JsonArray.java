@@ -16,14 +16,15 @@ public final class JsonArray {
         this.started = started;
     }
 
-    /** Returns the output for a line, which ends with a line feed unless it is empty. */
-    public String next(String line) {
-        if (!enabled || line.isEmpty()) {
-            return line;
+    /** Returns the output for any number of lines, each of which ends with a line feed. */
+    public String next(String lines) {
+        if (!enabled || lines.isEmpty()) {
+            return lines;
         }
-        String element = (started ? ",\n" : "[\n") + line.substring(0, line.length() - 1);
+        String elements = lines.substring(0, lines.length() - 1).replace("\n", ",\n");
+        String separator = started ? ",\n" : "[\n";
         started = true;
-        return element;
+        return separator + elements;
     }
 
     /** Returns the output after the last line. */
