@@ -14,6 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files that {@code clean --rejects} writes. */
 class RejectsTest {
@@ -68,7 +70,8 @@ class RejectsTest {
         for (int after = 1; after < input.length(); after += 200) {
             Path out = root.resolve(after + ".jsonl");
             String rejects = root + "/" + after + "/";
-            Run first = Run.interrupted(root, input, after, "clean", "-", "--from=jsonl", "-o", out, "--rejects", rejects);
+            Run first =
+                    Run.interrupted(root, input, after, "clean", "-", "--from=jsonl", "-o", out, "--rejects", rejects);
             assertThat(first.code()).isNotZero();
             clean(input, "-", "--from=jsonl", "-o", out, "--rejects", rejects, "--resume");
             assertThat(files(Integer.toString(after))).isEqualTo(files("whole"));
@@ -100,6 +103,16 @@ class RejectsTest {
         assertThat(new ObjectMapper().readTree(rejects.toFile()))
                 .extracting(row -> row.path("text").asText())
                 .isEqualTo((FOOTBALL + "\n" + FOOTBALL).lines().toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"rejects.csv, rejects.csv", "rejects/, rejects/7.csv"})
+    void csvSafeEscapesFormulas(String option, String file) {
+        String table = "id,=sum,longitude,text\n7,=1+1,-3.5,\"" + FOOTBALL + "\"\n";
+        clean(table, "-", "--csv-safe", "--rejects", root + "/safe-" + option);
+        assertThat(root.resolve("safe-" + file)).content().isEqualTo(table.replace("=", "'="));
+        clean(table, "-", "--rejects", root + "/" + option);
+        assertThat(root.resolve(file)).content().isEqualTo(table);
     }
 
     private String clean(String input, Object... arguments) {

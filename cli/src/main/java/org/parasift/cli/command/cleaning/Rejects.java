@@ -29,6 +29,7 @@ final class Rejects implements Closeable {
 
     private final Path path;
     private final boolean isFolder;
+    private final boolean csvSafe;
     private final @Nullable OutputFormat named;
     private @Nullable RejectsFolder folder;
     private @Nullable OriginalRecords records;
@@ -38,6 +39,7 @@ final class Rejects implements Closeable {
     Rejects(CommandSpec command, String name) {
         path = Path.of(name);
         isFolder = OptionValues.isFolder(name) || Files.isDirectory(path);
+        csvSafe = command.findOption("--csv-safe").getValue();
         named = isFolder
                 ? null
                 : SingleOutputOption.format(command, path, List.of(OutputFormat.values()), UNSUPPORTED)
@@ -52,7 +54,7 @@ final class Rejects implements Closeable {
     /** Opens the folder, or takes the file's output from {@code files} at the given index. */
     void open(@Nullable OutputFiles files, int index) throws IOException {
         if (isFolder || files == null) {
-            folder = new RejectsFolder(path);
+            folder = new RejectsFolder(path, csvSafe);
         } else {
             out = files.out(index);
             array = new JsonArray(named == OutputFormat.JSON, files.isContinued(index));
@@ -98,7 +100,7 @@ final class Rejects implements Closeable {
     private OriginalRecords records(Document.Text first) {
         if (records == null) {
             records = new OriginalRecords(
-                    named == null ? OriginalRecords.closestTo(first.origin().format()) : named);
+                    named == null ? OriginalRecords.closestTo(first.origin().format()) : named, csvSafe);
         }
         return records;
     }

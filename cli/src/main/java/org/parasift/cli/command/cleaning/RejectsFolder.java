@@ -27,6 +27,7 @@ final class RejectsFolder implements Closeable {
     private static final Pattern SUFFIX = Pattern.compile("(?i)(\\.[^./]+)?(\\.(gz|zst|xz|br))?$");
 
     private final Path path;
+    private final boolean csvSafe;
     private final OutputFolder folder;
 
     /** The last number that this run has used for each name. */
@@ -35,7 +36,8 @@ final class RejectsFolder implements Closeable {
     /** The input file of the last article that was saved. A file's articles arrive consecutively. */
     private String lastSource = "";
 
-    RejectsFolder(Path path) throws IOException {
+    RejectsFolder(Path path, boolean csvSafe) throws IOException {
+        this.csvSafe = csvSafe;
         this.path = path;
         this.folder = OutputFolder.open(path, "");
     }
@@ -88,7 +90,9 @@ final class RejectsFolder implements Closeable {
     }
 
     private byte[] content(Document.Text text) throws IOException {
-        return isCopiedWhole(text) ? Files.readAllBytes(source(text)) : OriginalRecords.file(text, format(text));
+        return isCopiedWhole(text)
+                ? Files.readAllBytes(source(text))
+                : OriginalRecords.file(text, format(text), csvSafe);
     }
 
     private static Path source(Document.Text text) {

@@ -2,6 +2,7 @@ package org.parasift.io.internal.write;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
@@ -14,8 +15,13 @@ public final class OriginalRecords {
     private final @Nullable CleanedTable table;
 
     public OriginalRecords(OutputFormat format) {
+        this(format, false);
+    }
+
+    /** Creates a writer that escapes spreadsheet formulas in tables if {@code csvSafe} is set. */
+    public OriginalRecords(OutputFormat format, boolean csvSafe) {
         this.format = format;
-        this.table = CleanedTable.of(format, false, false);
+        this.table = CleanedTable.of(format, false, csvSafe);
     }
 
     /** Returns the output format that is closest to an input format. */
@@ -30,9 +36,14 @@ public final class OriginalRecords {
 
     /** Returns a file that holds only one record. A text file keeps its charset. */
     public static byte[] file(Document.Text text, OutputFormat format) {
+        return file(text, format, false);
+    }
+
+    /** Like {@link #file(Document.Text, OutputFormat)}, and escapes spreadsheet formulas in a table if {@code csvSafe} is set. */
+    public static byte[] file(Document.Text text, OutputFormat format, boolean csvSafe) {
         return format == OutputFormat.TEXT
                 ? RemovedRecord.source(text)
-                : new OriginalRecords(format).next(text, true).getBytes(StandardCharsets.UTF_8);
+                : new OriginalRecords(format, csvSafe).next(text, true).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Reserves table columns for the fields of a record that will be passed later. */
@@ -57,7 +68,11 @@ public final class OriginalRecords {
     private static String rows(CleanedTable table, Document.Text text, boolean selected) {
         List<TableRow> rows = CleanedTable.rows(text);
         String header = table.begin(text, rows);
+        if (!selected) {
+            return header;
+        }
         String where = text.origin().file() + ": " + text.id();
-        return selected ? header + table.plainLines(rows, where) : header;
+        return header
+                + rows.stream().map(row -> table.line(row, List.of(), where)).collect(Collectors.joining());
     }
 }
