@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.io.Notices;
@@ -27,6 +28,9 @@ import org.parasift.train.io.Notices;
 public final class FolderFiles extends SimpleFileVisitor<Path> {
     private static final Set<String> NO_ARTICLES =
             Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX", "_SUCCESS", "_metadata", "_common_metadata");
+
+    /** The markers with which Databricks records a transaction. */
+    private static final Pattern COMMIT_MARKER = Pattern.compile("_(started|committed)_(vacuum)?[0-9]+");
 
     /** Other upper-case names, such as {@code NATO.md}, are articles. */
     private static final Pattern ABOUT_THE_FOLDER =
@@ -52,6 +56,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     public static List<Source> in(String name, Optional<Format> asked, Notices notices) throws IOException {
         FolderFiles found = new FolderFiles(Path.of(name), asked);
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
+        found.skipLeftovers(notices);
         if (found.files.isEmpty()) {
             String first = found.others.isEmpty()
                     ? ""
@@ -69,6 +74,18 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                 .toList();
     }
 
+    private void skipLeftovers(Notices notices) {
+        JobLeftovers leftovers = new JobLeftovers(folder, files);
+        Stream.concat(files.stream(), others.stream())
+                .flatMap(file -> leftovers.containing(file).stream())
+                .distinct()
+                .sorted()
+                .forEach(leftover -> notices.skip(
+                        "a leftover of a Spark or Hadoop job", "; pass it by name to read it", leftover.toString()));
+        files.removeIf(file -> leftovers.containing(file).isPresent());
+        others.removeIf(file -> leftovers.containing(file).isPresent());
+    }
+
     private String between(String file) {
         Path parent = folder.relativize(Path.of(file)).getParent();
         return parent == null ? "" : parent.toString().replace(File.separatorChar, '/') + "/";
@@ -82,6 +99,7 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     public static boolean isIgnored(String name) {
         return name.startsWith(".")
                 || NO_ARTICLES.contains(name)
+                || COMMIT_MARKER.matcher(name).matches()
                 || ABOUT_THE_FOLDER.matcher(name).matches();
     }
 

@@ -73,6 +73,40 @@ class FolderFilesTest {
     }
 
     @Test
+    void leftoversOfJobsAreSkippedButOtherUnderscoresAreRead() throws IOException {
+        for (String name : List.of(
+                "table/_day=1/site=cnn/part-0.parquet",
+                "table/_day=1/site=cnn/_committed_42",
+                "table/_day=1/site=cnn/_started_42",
+                "table/_day=1/_copy.parquet",
+                "table/_staging/site=cnn/part-0.parquet",
+                "table/_staging/site=cnn/part-1.parquet",
+                "json/part-0.json",
+                "json/_temporary/0/part-0.json",
+                "_posts/_index.md",
+                "_only.parquet")) {
+            Files.createDirectories(folder.resolve(name).getParent());
+            Files.createFile(folder.resolve(name));
+        }
+        Notices notices = new Notices();
+        assertThat(found(notices))
+                .map(source -> source.substring(source.indexOf('|') + 1))
+                .containsExactly(
+                        "_only.parquet",
+                        "_posts/_index.md",
+                        "json/part-0.json",
+                        "table/_day=1/site=cnn/part-0.parquet");
+        assertThat(notices.lines())
+                .containsExactly(folder.resolve("json/_temporary") + ", " + folder.resolve("table/_day=1/_copy.parquet")
+                        + ", " + folder.resolve("table/_staging")
+                        + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
+        assertThat(FolderFiles.in(folder + "/table/../json/_temporary", Optional.empty(), notices))
+                .hasSize(1);
+        assertThat(FolderFiles.in(folder + "/json/../table/.", Optional.empty(), notices))
+                .hasSize(1);
+    }
+
+    @Test
     void linksAreFollowedButNotInCircles() throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("march")).resolve("a.txt"), "The talks go on.");
         Files.createSymbolicLink(folder.resolve("today"), Path.of("march"));
