@@ -10,8 +10,9 @@ import org.parasift.train.io.EncodedInput;
 import org.parasift.train.io.TextDecoder;
 
 /**
- * The decoded text of a page or XML file. The charset comes from the byte order mark, the server or the page's own declaration, in
- * that order. The fallback is UTF-8, or windows-1252 if the bytes look like it.
+ * The decoded text of a page or XML file. The charset comes from the byte order mark, the user, the server or the page's own
+ * declaration, in that order. The last two are ignored if the bytes are UTF-8, because scrapers convert pages without updating them.
+ * The fallback is UTF-8, or windows-1252 if the bytes look like it.
  *
  * @param text the text without a byte order mark
  * @param replaced the number of malformed sequences replaced with U+FFFD
@@ -27,8 +28,19 @@ public record MarkupSource(String text, long replaced) {
 
     private static final int SEARCHED = 1 << 20;
 
-    /** Decodes bytes; {@code served} is the charset that the server declared. */
-    public static MarkupSource decode(byte[] bytes, Optional<Charset> served) {
+    /**
+     * The number of valid non-ASCII characters that outweigh one malformed sequence. Text in another charset has more malformed
+     * sequences than valid ones.
+     */
+    private static final int VALID_PER_MALFORMED = 10;
+
+    /** Decodes bytes; {@code named} is the charset given by the user. */
+    public static MarkupSource decode(byte[] bytes, Optional<Charset> named) {
+        return decode(bytes, named, Optional.empty());
+    }
+
+    /** Decodes bytes; {@code named} is the charset given by the user, and {@code served} that of an HTTP or MIME header. */
+    public static MarkupSource decode(byte[] bytes, Optional<Charset> named, Optional<Charset> served) {
         int mark = 0;
         Optional<Charset> marked = Optional.empty();
         if (EncodedInput.begins(bytes, 0xEF, 0xBB, 0xBF)) {
@@ -40,8 +52,9 @@ public record MarkupSource(String text, long replaced) {
         } else if (EncodedInput.begins(bytes, '<', 0) || EncodedInput.begins(bytes, 0, '<')) {
             marked = Optional.of(bytes[0] == '<' ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE);
         }
-        Charset set = marked.or(() -> served)
-                .or(() -> declared(bytes).filter(named -> !isOneByte(named) || !isUtf8(bytes)))
+        Charset set = marked.or(() -> named)
+                .or(() -> served.or(() -> declared(bytes))
+                        .filter(claimed -> claimed.equals(StandardCharsets.UTF_8) || !isUtf8(bytes)))
                 .orElse(StandardCharsets.UTF_8);
         if (set.equals(StandardCharsets.UTF_8)) {
             TextDecoder decoder = new TextDecoder(true, true);
@@ -52,14 +65,12 @@ public record MarkupSource(String text, long replaced) {
         return new MarkupSource(text, text.chars().filter(c -> c == '\uFFFD').count());
     }
 
-    private static boolean isOneByte(Charset set) {
-        return set.canEncode() && set.newEncoder().maxBytesPerChar() == 1;
-    }
-
-    /** Returns whether there are non-ASCII characters and all are valid UTF-8, which rules out a single-byte charset. */
+    /** Returns whether there are non-ASCII characters and nearly all are valid UTF-8. A page may be cut off or have stray bytes. */
     private static boolean isUtf8(byte[] bytes) {
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return text.length() < bytes.length && text.indexOf('\uFFFD') < 0;
+        TextDecoder decoder = new TextDecoder(false, true);
+        String text = decoder.decode(bytes, 0, bytes.length, 0);
+        long valid = text.codePoints().filter(c -> c > 0x7F).count() - decoder.replaced();
+        return valid > VALID_PER_MALFORMED * decoder.replaced();
     }
 
     private static Optional<Charset> declared(byte[] bytes) {

@@ -100,7 +100,7 @@ final class MimePart {
             Optional<Charset> declared = Optional.of(header("charset"))
                     .filter(label -> !label.equalsIgnoreCase("us-ascii"))
                     .flatMap(Charsets::ofLabel);
-            source = MarkupSource.decode(tokens.getDecodedInputStream().readAllBytes(), named.or(() -> declared));
+            source = MarkupSource.decode(tokens.getDecodedInputStream().readAllBytes(), named, declared);
         }
     }
 

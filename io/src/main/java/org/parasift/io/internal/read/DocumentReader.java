@@ -66,9 +66,17 @@ public abstract class DocumentReader implements Closeable {
         }
     }
 
-    /** Decodes a page or XML file; {@code served} is the charset given by the server or the user. */
-    String markup(byte[] bytes, Optional<Charset> served) {
-        MarkupSource source = MarkupSource.decode(bytes, served);
+    /** Decodes a page or XML file, in the charset that the user gave, if any. */
+    String markup(byte[] bytes) {
+        return text(MarkupSource.decode(bytes, options.encoding()));
+    }
+
+    /** Decodes the body of a response; {@code served} is the charset in its header. */
+    String response(byte[] bytes, Optional<Charset> served) {
+        return text(MarkupSource.decode(bytes, Optional.empty(), served));
+    }
+
+    private String text(MarkupSource source) {
         replaced += source.replaced();
         return source.text();
     }

@@ -57,7 +57,7 @@ final class FileArticles extends DocumentReader {
 
     private void readXml(byte[] bytes) {
         List<XmlText.Article> articles =
-                XmlText.of(markup(bytes, options.encoding()), notice -> notices.add(notice, InputFiles.shown(name)));
+                XmlText.of(markup(bytes), notice -> notices.add(notice, InputFiles.shown(name)));
         // Give all articles the same columns, so that they fit one table.
         List<String> shared = articles.stream()
                 .flatMap(article -> article.fields().keySet().stream())
@@ -82,7 +82,7 @@ final class FileArticles extends DocumentReader {
     }
 
     private void readHtml(byte[] bytes) {
-        String html = markup(bytes, options.encoding());
+        String html = markup(bytes);
         String ascii = new String(bytes, StandardCharsets.ISO_8859_1).replaceFirst("^\u00EF\u00BB\u00BF", "");
         boolean single = options.whole() || EmbeddedHtml.roots(ascii).size() == 1;
         List<String> pages = single ? List.of(html) : EmbeddedHtml.roots(html);

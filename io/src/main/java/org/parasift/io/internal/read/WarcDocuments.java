@@ -177,9 +177,9 @@ final class WarcDocuments extends DocumentReader {
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
             return Optional.of(Document.ofPage(
-                    id, markup(content, charset), options.whole(), where, origin(Format.WARC), notices));
+                    id, response(content, charset), options.whole(), where, origin(Format.WARC), notices));
         }
-        String text = charset.isPresent() ? markup(content, charset) : decode(content, where);
+        String text = charset.isPresent() ? response(content, charset) : decode(content, where);
         return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
     }
 }

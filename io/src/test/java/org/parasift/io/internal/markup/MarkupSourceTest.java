@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,12 @@ class MarkupSourceTest {
                 "windows-1252 => <meta charset='iso-8859-1'><p>“Göteborg”</p>",
                 "windows-1251 => <meta http-equiv=Content-Type content='text/html;"
                         + " charset=windows-1251'><p>Министры</p>",
+                "UTF-8 => <meta charset=gb2312><p>两国外长举行会谈</p>",
+                "UTF-8 => <meta charset=euc-kr><p>외교장관 회담</p>",
+                "UTF-8 => <meta charset=big5><p>兩國外長\uFFFD</p>",
+                "UTF-8 => <?xml version='1.0' encoding='Shift_JIS'?><text>外相会談</text>",
+                "EUC-KR => <meta charset=euc-kr><p>외교장관 회담</p>",
+                "ISO-2022-JP => <meta charset=iso-2022-jp><p>外相会談</p>",
                 "GBK => <meta charset=gb2312><p>陶喆</p>",
                 "UTF-16LE => <p>Göteborg</p>",
                 "windows-1251 => <?xml version='1.0' encoding='windows-1251'?><text>Министры</text>",
@@ -44,11 +51,30 @@ class MarkupSourceTest {
     void aByteOrderMarkCountsMoreThanTheServerAndTheServerMoreThanThePage() {
         String page = "<meta charset=koi8-r><p>Göteborg</p>";
         Charset western = Charset.forName("windows-1252");
-        assertThat(MarkupSource.decode(page.getBytes(western), Optional.of(western))
+        assertThat(MarkupSource.decode(page.getBytes(western), Optional.empty(), Optional.of(western))
                         .text())
                 .isEqualTo(page);
         byte[] marked = ("\uFEFF" + page).getBytes(StandardCharsets.UTF_8);
         assertThat(MarkupSource.decode(marked, Optional.of(western)).text()).isEqualTo(page);
+    }
+
+    @Test
+    void utf8OverridesTheServerButNotTheUser() {
+        String page = "<p>两国外长举行会谈";
+        byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
+        Charset chinese = Charset.forName("GBK");
+        assertThat(MarkupSource.decode(bytes, Optional.empty(), Optional.of(chinese))
+                        .text())
+                .isEqualTo(page);
+        assertThat(MarkupSource.decode(bytes, Optional.of(chinese)).text()).isEqualTo(new String(bytes, chinese));
+    }
+
+    @Test
+    void utf8IsRecognizedInAPageThatIsCutOff() {
+        String page = "<meta charset=gb2312><p>两国外长周二在马斯喀特举行会谈";
+        byte[] bytes = (page + "。").getBytes(StandardCharsets.UTF_8);
+        assertThat(MarkupSource.decode(Arrays.copyOf(bytes, bytes.length - 1), Optional.empty()))
+                .isEqualTo(new MarkupSource(page + "\uFFFD", 1));
     }
 
     @Test
