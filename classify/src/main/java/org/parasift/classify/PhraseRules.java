@@ -5,9 +5,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
-import org.parasift.token.TokenizedArticle;
+import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
@@ -17,6 +18,16 @@ import org.parasift.token.Tokens;
  */
 final class PhraseRules {
     static final PhraseRules NONE = new PhraseRules(List.of(), List.of());
+
+    /**
+     * Matches a full stop or colon between letters, which the tokenizer treats as part of one word. Scrapers produce these by joining
+     * paragraphs without a space: {@code ended.Featured image}.
+     */
+    private static final Pattern MISSING_SPACE = Pattern.compile("""
+            [.:．：] (?<= [\\p{L}\\p{M}\\p{Cf}] . ) (?= [\\p{L}\\p{Cf}] )
+            (?! (?<= \\. ) [a-z]{2,3} (?! \\p{L} ) )                     # but not example.com
+            (?! (?<= (?<! \\p{L} ) \\p{L} \\. ) \\p{L} (?! \\p{L} ) )    # and not U.S.A.
+            """, Pattern.COMMENTS);
 
     /** The phrases by the hash of their first word. */
     private final Map<Long, List<Phrase>> phrases = new HashMap<>();
@@ -44,15 +55,27 @@ final class PhraseRules {
     }
 
     private void add(boolean keep, String text, int rank) {
+        for (Tokens tokens : tokenizations(text)) {
+            if (tokens.size() == 0) {
+                throw new IllegalArgumentException("'" + text + "' has no word");
+            }
+            List<Long> words =
+                    IntStream.range(0, tokens.size()).mapToObj(tokens::hash).toList();
+            phrases.computeIfAbsent(words.get(0), first -> new ArrayList<>())
+                    .add(new Phrase(keep, text.strip(), rank, words));
+        }
+    }
+
+    /** Returns the words of a text as written and, if it may lack spaces, also with the spaces inserted. */
+    private static List<Tokens> tokenizations(String text) {
+        String spaced = MISSING_SPACE.matcher(text).replaceAll("$0 ");
+        return spaced.equals(text) ? List.of(tokenize(text)) : List.of(tokenize(text), tokenize(spaced));
+    }
+
+    private static Tokens tokenize(String text) {
         Tokens tokens = new Tokens();
         Tokenizer.standard().tokenize(text, 0, text.length(), tokens);
-        if (tokens.size() == 0) {
-            throw new IllegalArgumentException("'" + text + "' has no word");
-        }
-        List<Long> words =
-                IntStream.range(0, tokens.size()).mapToObj(tokens::hash).toList();
-        phrases.computeIfAbsent(words.get(0), first -> new ArrayList<>())
-                .add(new Phrase(keep, text.strip(), rank, words));
+        return tokens;
     }
 
     /** Classifies an article and applies the phrases. A match has probability 1 and any label that fits its decision. */
@@ -79,22 +102,32 @@ final class PhraseRules {
         if (phrases.isEmpty()) {
             return Map.of();
         }
-        TokenizedArticle tokenized = TokenizedArticle.of(article, Tokenizer.standard());
         Map<Integer, Phrase> found = new HashMap<>();
         for (int p = 0; p < article.paragraphs().size(); p++) {
-            for (int i = tokenized.first(p); i < tokenized.end(p); i++) {
-                for (Phrase phrase : phrases.getOrDefault(tokenized.tokens().hash(i), List.of())) {
-                    if (occursAt(phrase.words, tokenized.tokens(), i, tokenized.end(p))) {
-                        found.merge(p, phrase, (best, next) -> next.rank < best.rank ? next : best);
-                    }
+            Paragraph paragraph = article.paragraphs().get(p);
+            for (Tokens tokens : tokenizations(article.text().substring(paragraph.start(), paragraph.end()))) {
+                for (Phrase phrase : phrasesIn(tokens)) {
+                    found.merge(p, phrase, (best, next) -> next.rank < best.rank ? next : best);
                 }
             }
         }
         return found;
     }
 
-    private static boolean occursAt(List<Long> words, Tokens tokens, int from, int end) {
-        if (words.size() > end - from) {
+    private List<Phrase> phrasesIn(Tokens tokens) {
+        List<Phrase> found = new ArrayList<>();
+        for (int i = 0; i < tokens.size(); i++) {
+            for (Phrase phrase : phrases.getOrDefault(tokens.hash(i), List.of())) {
+                if (occursAt(phrase.words, tokens, i)) {
+                    found.add(phrase);
+                }
+            }
+        }
+        return found;
+    }
+
+    private static boolean occursAt(List<Long> words, Tokens tokens, int from) {
+        if (words.size() > tokens.size() - from) {
             return false;
         }
         for (int i = 0; i < words.size(); i++) {
