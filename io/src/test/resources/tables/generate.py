@@ -29,6 +29,13 @@ pq.write_table(pa.table({
     "body": pa.array([blocks, None, []], pa.list_(block)),
     "half": np.array([0.625, -2 ** -24, np.inf], "float16"),
 }), "blocks.parquet", store_schema=False)
+pq.write_table(pa.table({
+    "id": [20240117.0, 2e23],
+    "text": ["Talks", "Talks"],
+    "score": pa.array([0.0001, 2.3], pa.float32()),
+    "rates": [[1e-7], [-0.0, 12500000.5]],
+    "fee": pa.array([0, 1], pa.decimal128(12, 8)),
+}), "numbers.parquet", store_schema=False)
 duckdb.sql("copy (select 'Talks' as text, interval '14 months 2 days 3.5 seconds' as age) to 'interval.parquet'")
 
 book = openpyxl.Workbook()

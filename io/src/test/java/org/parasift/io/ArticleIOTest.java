@@ -42,9 +42,27 @@ class ArticleIOTest {
     }
 
     @Test
+    void parquetNumbersAreShortPlainDecimals() throws IOException {
+        byte[] file = Files.readAllBytes(TABLES.resolve("numbers.parquet"));
+        assertThat(clean(file, OutputFormat.CSV)).isEqualTo("""
+                id,text,score,rates,fee
+                20240117,Talks,0.0001,[0.0000001],0.00000000
+                2.0E23,Talks,2.3,"[0,12500000.5]",1.00000000
+                """);
+        assertThat(clean(file, OutputFormat.JSONL)).contains("{\"id\": 20240117, ", "{\"id\": \"20240117\", ");
+    }
+
+    @Test
+    void numbersInAPandasTableKeepTheirDigits() throws IOException {
+        String table = "{'id':{'0':20240117.0,'1':0.00001},'text':{'0':'Talks','1':'Talks'},'n':{'0':NaN,'1':1.50}}";
+        assertThat(clean(table.replace('\'', '"').getBytes(StandardCharsets.UTF_8), OutputFormat.CSV))
+                .isEqualTo("id,text,n\n20240117.0,Talks,NaN\n0.00001,Talks,1.50\n");
+    }
+
+    @Test
     void parquetBlocksHalfFloatsAndIntervalsAreDecoded() throws IOException {
         assertThat(clean(Files.readAllBytes(TABLES.resolve("blocks.parquet")), OutputFormat.CSV))
-                .isEqualTo("body,half\n\"Talks\n\",0.625\n,-5.960464477539063E-8\n,Infinity\n");
+                .isEqualTo("body,half\n\"Talks\n\",0.625\n,-0.00000005960464477539063\n,Infinity\n");
         assertThat(clean(Files.readAllBytes(TABLES.resolve("interval.parquet")), OutputFormat.CSV))
                 .isEqualTo("text,age\nTalks,P14M2DT3.5S\n");
     }

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -350,6 +352,19 @@ final class JsonFields {
             return JSON.readTree(object);
         } catch (IOException e) {
             throw broken(e);
+        }
+    }
+
+    /** Like {@link #tree}, but numbers keep their digits when the tree is written again. */
+    static JsonNode exactTree(String object) {
+        try {
+            return JSON.reader(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+                    .without(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+                    .readTree(object);
+        } catch (IOException e) {
+            throw broken(e);
+        } catch (NumberFormatException e) {
+            return tree(object); // an exponent that only a double accepts, as infinity
         }
     }
 

@@ -100,7 +100,7 @@ public final class JsonReader extends DataReader {
         boolean oneLine = text.indexOf('\n') < 0 && text.indexOf('\r') < 0;
         String line = oneLine ? text : text.replace('\n', ' ').replace('\r', ' ');
         if (mayHoldSeveral && line.startsWith("{") && !objects.isInArray()) {
-            together.addAll(JsonRows.of(JsonFields.tree(line), options.fields()));
+            together.addAll(JsonRows.of(JsonFields.exactTree(line), options.fields()));
         }
         mayHoldSeveral = !together.isEmpty();
         if (mayHoldSeveral) {

@@ -35,6 +35,7 @@ final class TypedRows implements Closeable {
     /** The fast writer prints doubles identically on every JDK. */
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
             .build();
 
     final Notices notices = new Notices();

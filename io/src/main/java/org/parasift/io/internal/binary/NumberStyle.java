@@ -60,7 +60,8 @@ enum NumberStyle {
     JsonNode value(BigDecimal number, boolean from1904) {
         double days = this == NUMBER ? -1 : number.doubleValue();
         if (days < 0 || days >= MAX_DAYS) {
-            return DecimalNode.valueOf(number);
+            // Excel stores doubles with 17 digits, but other writers store long ids exactly.
+            return number.scale() == 0 ? DecimalNode.valueOf(number) : FloatingPoint.of(number.doubleValue());
         }
         Duration time = Duration.ofMillis(Math.round(days * MILLIS_PER_DAY));
         if (this == DURATION || days < 1) {

@@ -125,8 +125,8 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
     private JsonNode primitive(Group group, int field, int i) {
         return switch (element.getType()) {
             case BOOLEAN -> JSON.booleanNode(group.getBoolean(field, i));
-            case FLOAT -> JSON.numberNode(group.getFloat(field, i));
-            case DOUBLE -> JSON.numberNode(group.getDouble(field, i));
+            case FLOAT -> FloatingPoint.of(group.getFloat(field, i));
+            case DOUBLE -> FloatingPoint.of(group.getDouble(field, i));
             case INT32 -> integer(group.getInteger(field, i));
             case INT64 -> integer(group.getLong(field, i));
             case INT96 -> {
@@ -182,7 +182,7 @@ record ParquetField(SchemaElement element, List<ParquetField> children) {
             return JSON.textNode(new UUID(bits.getLong(), bits.getLong()).toString());
         }
         if (element.isSetLogicalType() && element.getLogicalType().isSetFLOAT16()) {
-            return JSON.numberNode(half((value[1] << 8) | (value[0] & 0xFF)));
+            return FloatingPoint.of(half((value[1] << 8) | (value[0] & 0xFF)));
         }
         if (annotation().equals("INTERVAL")) {
             return JSON.textNode(interval(ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN)));
