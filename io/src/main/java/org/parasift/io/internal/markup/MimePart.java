@@ -102,6 +102,10 @@ final class MimePart {
                     .flatMap(Charsets::ofLabel);
             source = MarkupSource.decode(tokens.getDecodedInputStream().readAllBytes(), named, declared);
         }
+        if (type.equals("text/plain") && header("format").equalsIgnoreCase("flowed")) {
+            boolean deleteSpace = header("delsp").equalsIgnoreCase("yes");
+            source = new MarkupSource(FlowedText.unwrap(source.text(), deleteSpace), source.replaced());
+        }
     }
 
     /** Returns the value of a header or parameter, or an empty string. */

@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MimeMessageTest {
     private static final String IMAGE = part("image/png\nContent-Disposition: inline; filename=a.png", "x");
@@ -49,6 +51,22 @@ class MimeMessageTest {
                 "MIME-Version: 1.0\nContent-Type: text/plain\nContent-Transfer-Encoding: base64\n\nVGhlIHRh\nbGtz\n";
         assertThat(parse(mail)).hasValue(new MimeMessage(false, new MarkupSource("The talks", 0)));
         assertThat(parse("Content-Type: image/png\n\nx")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        format=flowed; delsp=yes     | 安全理 ␊事会␊␊The talks  ␊go on.␊ | 安全理事会␊␊The talks go on.␊
+        Format="Flowed"; DelSp="Yes" | cease ␊fire                      | ceasefire
+        format=flowed                | The talks ␊go on.␊Next ␊␊Last    | The talks go on.␊Next ␊␊Last
+        format=flowed                | News ␊ From Doha␊ >5 ships       | News From Doha␊>5 ships
+        format=flowed                | > One ␊> two ␊>> three ␊four     | > One two ␊>> three ␊four
+        format=flowed                | Regards ␊-- ␊The desk            | Regards ␊-- ␊The desk
+        format=fixed; delsp=yes      | The talks ␊go on.                | The talks ␊go on.
+        """)
+    void flowedTextIsUnwrapped(String parameters, String body, String text) {
+        String mail = part("text/plain; charset=utf-8; " + parameters, body.replace("␊", "\n"));
+        assertThat(texts(mail)).containsExactly(text.replace("␊", "\n"));
+        assertThat(texts(mail.replace("\n", "\r\n"))).containsExactly(text.replace("␊", "\r\n"));
     }
 
     @Test
