@@ -156,6 +156,21 @@ class OffTopicTest {
         assertThat(run.code()).isZero();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        b        | "b"
+        b        | 'b'
+        Cup, "b" | "Cup, ""b""\"
+        Cup, "b" | "Cup, \\"b\\""
+        "b"      | "b"
+        """)
+    void listedIdsMayBeQuoted(String id, String line) throws IOException {
+        Path ids = Files.writeString(root.resolve("ids.txt"), line + "\r\n");
+        Run run = clean(Samples.line(id.replace("\"", "\\\""), FOOTBALL), "--keep-ids", ids);
+        assertThat(run.out()).isEqualTo(FOOTBALL + "\n");
+        assertThat(run.err()).doesNotContain("matched no record");
+    }
+
     @Test
     void aTableWithoutIdsIsRescuedByTheIdsThatCleanGivesIt() throws IOException {
         Path in = Files.writeString(root.resolve("news.csv"), "text\n\"" + TALKS + "\"\n\"" + FOOTBALL + "\"\n");

@@ -17,6 +17,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.io.document.OutputFormat;
@@ -104,6 +105,14 @@ class ArticleIOTest {
     void aTruncatedTableIsAFailedRecord(String name) throws IOException {
         clean(Arrays.copyOf(Files.readAllBytes(TABLES.resolve(name)), 2000), OutputFormat.TEXT);
         assertThat(failures).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, title, no field 'text'", "102, text, the text within 100 levels", "999, text, deeply nested"})
+    void theDepthLimitOfJsonIsNamed(int depth, String field, String reason) throws IOException {
+        String json = "{\"a\":".repeat(depth - 1) + "{\"" + field + "\":\"Talks\"" + "}".repeat(depth);
+        clean(json.getBytes(StandardCharsets.UTF_8), OutputFormat.TEXT);
+        assertThat(failures).singleElement().asString().contains(reason);
     }
 
     @Test

@@ -78,6 +78,21 @@ final class JsonFields {
         return "no field '" + textName + "' (expected the text in it; see --text-field)";
     }
 
+    /** Returns why an object has no text, which may be that the search stopped at the depth limit. */
+    String failure(String object, Found found) {
+        return found.wrong().equals(noText()) && depth(tree(object)) > MAX_DEPTH
+                ? "deeply nested objects (expected the text within " + MAX_DEPTH + " levels)"
+                : found.wrong();
+    }
+
+    private static int depth(JsonNode node) {
+        int deepest = 0;
+        for (JsonNode child : node) {
+            deepest = Math.max(deepest, depth(child));
+        }
+        return node.isObject() ? deepest + 1 : deepest;
+    }
+
     private String notAString(boolean object) {
         String columns = object ? "; in pandas, use to_json(orient=\"records\")" : "";
         return "field '" + textName + "' is not a string (expected the text" + columns + ")";

@@ -152,7 +152,7 @@ public final class JsonReader extends DataReader {
                 articles.see(fields.otherNames(), values, objects.line());
                 return new DataRecord(objects.line(), number(), values, "", Optional.empty(), "");
             }
-            return failed(found.wrong(), found.id());
+            return failed(fields.failure(line, found), found.id());
         }
         tell(Field.TEXT, fields.otherText());
         boolean idElsewhere = found.id() == null && fields.otherNames().containsKey(Field.ID);

@@ -28,7 +28,7 @@ public final class RescueOptions {
             names = "--keep-ids",
             paramLabel = "FILE",
             description =
-                    "Exempt the articles with these ids, one per line, from the topic filter. Their boilerplate is still"
+                    "Exempt the articles with these ids, one per line and with or without quotes, from the topic filter. Their boilerplate is still"
                             + " removed. Can be repeated.")
     private List<Path> idFiles = new ArrayList<>();
 

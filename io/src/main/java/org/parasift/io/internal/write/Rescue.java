@@ -6,7 +6,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.train.io.JsonObject;
 
 /** The exemptions. Immutable, and can be sent to Spark executors. */
 @SuppressWarnings("serial") // the collections are serializable
@@ -46,14 +48,20 @@ public final class Rescue implements Serializable {
 
     /** Returns whether an id file lists a record's id. */
     public boolean lists(String id) {
-        return hasIds() && ids.contains(key(id));
+        return hasIds() && spellings(id).anyMatch(ids::contains);
     }
 
     /** Returns the listed ids that are not among those found in the input. */
     public Set<String> unmatched(Collection<String> found) {
         Set<String> missing = new LinkedHashSet<>(ids);
-        found.forEach(id -> missing.remove(key(id)));
+        found.forEach(id -> spellings(id).forEach(missing::remove));
         return missing;
+    }
+
+    /** Returns the lines that list an id: the id itself, and the id in quotes as CSV, JSON and Python write it. */
+    private static Stream<String> spellings(String id) {
+        return Stream.of(id, '"' + id.replace("\"", "\"\"") + '"', JsonObject.quote(id), "'" + id + "'")
+                .map(Rescue::key);
     }
 
     /** Identifies the exemptions in the checkpoint of an interrupted run. */
