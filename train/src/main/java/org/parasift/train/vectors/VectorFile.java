@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.parasift.features.VectorTable;
+import org.parasift.text.Article;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.Decompression;
@@ -42,6 +43,16 @@ public final class VectorFile {
     private static final float HALF_WEIGHT_RANK = 100;
 
     private static final Pattern FIELD = Pattern.compile("[^ \\t\\r\\uFEFF]+");
+    private static final Pattern NO_WORD = Pattern.compile("\\uFEFF*[ \\t\\r]");
+
+    /** The signatures of ZIP, 7z, RAR and tar, within the first {@link #HEAD_BYTES} bytes read as ISO 8859-1. */
+    private static final Pattern ARCHIVE = Pattern.compile("(?s)PK\\x03\\x04|7z\\xBC\\xAF|Rar!\\x1A|.{256}\\x00ustar");
+
+    private static final int HEAD_BYTES = 512;
+
+    /** Vectors of the right language cover far more of a text than this. */
+    private static final double LOW_COVERAGE = 0.5;
+
     private static final String FORMAT = "a word2vec or fastText text file";
 
     private final String name;
@@ -70,7 +81,20 @@ public final class VectorFile {
         }
     }
 
+    /** Like {@link #read(Path, Consumer)}, and also warns if most words of the training data have no vector. */
+    public static VectorTable read(Path file, List<Article> data, Consumer<String> warnings) throws IOException {
+        VectorTable table = read(file, warnings);
+        double coverage = VectorCoverage.of(table, data);
+        if (coverage < LOW_COVERAGE) {
+            warnings.accept(
+                    file + ": the vectors cover only " + (int) (100 * coverage) + "% of the training text; check their"
+                            + " language, and that the entries are plain words without a prefix or tag");
+        }
+        return table;
+    }
+
     private VectorTable read(InputStream in, Consumer<String> warnings) throws IOException {
+        refuseArchive(in);
         long announced = -1;
         long rows = 0;
         for (int length = readLine(in); length >= 0; length = readLine(in)) {
@@ -88,6 +112,8 @@ public final class VectorFile {
             } else if (words.size() == MAX_WORDS || (words.size() + 1L) * dimensions > MAX_VALUES) {
                 warnings.accept(name + ":" + line + ": using only the first " + words.size() + " distinct words");
                 return table();
+            } else if (hasBlankWord(text, fields)) {
+                rows++;
             } else {
                 add(fields);
                 rows++;
@@ -100,6 +126,23 @@ public final class VectorFile {
             warnings.accept(name + ": the header announces " + announced + " words, but the file has only " + rows);
         }
         return table();
+    }
+
+    private void refuseArchive(InputStream in) throws IOException {
+        in.mark(HEAD_BYTES);
+        String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        in.reset();
+        if (ARCHIVE.matcher(head).lookingAt()) {
+            throw new InputException(
+                    name, 0, "an archive", FORMAT + "; unpack it and pass the .vec or .txt file inside");
+        }
+    }
+
+    /** Returns whether a line has only numbers, because its word is whitespace. No token could match such an entry. */
+    private boolean hasBlankWord(String text, List<String> fields) {
+        return NO_WORD.matcher(text).lookingAt()
+                && (dimensions == 0 || fields.size() == dimensions)
+                && fields.stream().allMatch(field -> Float.isFinite(number(field)));
     }
 
     /** Reads a line into the buffer and returns its length, or -1 at the end of the file. */

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.features.Subwords;
 import org.parasift.features.VectorTable;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.InputException;
 
 class VectorFileTest {
@@ -62,6 +66,50 @@ class VectorFileTest {
         assertThatExceptionOfType(InputException.class)
                 .isThrownBy(() -> read(text.replace('|', '\n').replace('@', '\0')))
                 .withMessageContaining("words.vec" + message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "\t", "\uFEFF", "", "\n", "\r"})
+    void skipsAnEntryWhoseWordIsBlank(String word) throws IOException {
+        VectorTable expected = read("war 1 0\n7 0 1\n");
+        assertThat(read("3 2\nwar 1 0\n" + word + " 0.5 0.5\n7 0 1\n")).isEqualTo(expected);
+        assertThat(read(word + " 0.5 0.5\nwar 1 0\n7 0 1\n")).isEqualTo(expected);
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void acceptsOtherInvisibleWords() throws IOException {
+        assertThat(read("\u00A0 1 1\n\u200B 1 1\n\u0085 1 1\n\u3000 1 1\nwar 1 0\n")
+                        .subwords()
+                        .words("No war"))
+                .containsExactly("war");
+    }
+
+    @Test
+    void asksToUnpackAnArchive() throws IOException {
+        Path file = folder.resolve("words.vec.zip");
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
+            zip.putNextEntry(new ZipEntry("words.vec"));
+            zip.write("war 1 0\n".getBytes(StandardCharsets.UTF_8));
+        }
+        assertThatExceptionOfType(InputException.class)
+                .isThrownBy(() -> VectorFile.read(file, warnings::add))
+                .withMessageContainingAll("words.vec.zip: an archive", "unpack it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"/c/en/peace, Peace now, 0", "peace_NOUN, Peace now, 0", "now, Peace now, 37", "和平, 和平会谈开始, 33"})
+    void warnsIfMostWordsOfTheDataHaveNoVector(String entry, String text, int percent) throws IOException {
+        Path file = Files.writeString(folder.resolve("words.vec"), entry + " 1 0\n");
+        VectorFile.read(file, List.of(Article.of("a", List.of(text))), warnings::add);
+        assertThat(warnings).singleElement().asString().contains("cover only " + percent + "% of the training text");
+    }
+
+    @Test
+    void doesNotWarnIfMostWordsHaveAVector() throws IOException {
+        Path file = Files.writeString(folder.resolve("words.vec"), "peace 1 0\n");
+        VectorFile.read(file, List.of(Article.of("a", List.of("Peace now"))), warnings::add);
+        assertThat(warnings).isEmpty();
     }
 
     @Test

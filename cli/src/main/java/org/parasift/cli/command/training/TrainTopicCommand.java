@@ -17,6 +17,7 @@ import org.parasift.cli.output.ScoreTable;
 import org.parasift.features.VectorTable;
 import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
+import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Scores;
@@ -114,7 +115,8 @@ public final class TrainTopicCommand extends BaseCommand {
             read(data, true, examples);
             read(other, false, examples);
         }
-        VectorTable table = vectors.read(console).orElseGet(VectorTable::builtIn);
+        List<Article> articles = examples.stream().map(TopicExample::article).toList();
+        VectorTable table = vectors.read(console, articles).orElseGet(VectorTable::builtIn);
         OwnTopicTraining.Result result = new OwnTopicTraining(news, name, table, recall, seed).run(examples);
         console.describe(
                 summary(source, result) + ModelOption.writeAndDescribe(console, result.model(), output),

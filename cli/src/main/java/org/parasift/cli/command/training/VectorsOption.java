@@ -2,10 +2,12 @@ package org.parasift.cli.command.training;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.output.Console;
 import org.parasift.features.VectorTable;
+import org.parasift.text.Article;
 import org.parasift.train.vectors.VectorFile;
 import picocli.CommandLine.Option;
 
@@ -21,10 +23,17 @@ final class VectorsOption {
 
     /** Reads the table, if the option is given. */
     Optional<VectorTable> read(Console console) throws IOException {
+        return read(console, List.of());
+    }
+
+    /** Reads the table, if the option is given, and warns if a file lacks most words of the data. */
+    Optional<VectorTable> read(Console console, List<Article> data) throws IOException {
         if (file == null) {
             return Optional.empty();
         }
         return Optional.of(
-                file.toString().equals("built-in") ? VectorTable.builtIn() : VectorFile.read(file, console::complain));
+                file.toString().equals("built-in")
+                        ? VectorTable.builtIn()
+                        : VectorFile.read(file, data, console::complain));
     }
 }
