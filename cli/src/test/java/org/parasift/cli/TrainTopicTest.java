@@ -92,9 +92,19 @@ class TrainTopicTest {
 
     @Test
     void refusesTooFewArticlesAndAmbiguousOrMisspelledLabels() {
-        assertThat(trainOnTable(3, "yes", "no").err()).contains("too few distinct on-topic articles: 3");
+        assertThat(trainOnTable(3, "yes", "no").err())
+                .contains("too few distinct on-topic articles: 3")
+                .doesNotContain("internal error", "Exception");
         assertThat(trainOnTable(5, "sport", "finance").err()).contains("the labels finance, sport (expected --topic");
-        assertThat(trainOnTable(5, "sport", "other", "--topic", "spotr").err()).contains("the labels other, sport");
+        assertThat(trainOnTable(5, "sport", "other", "--topic", "spotr").err())
+                .contains("--topic 'spotr' (expected one of the labels other, sport)");
         assertThat(root.resolve("m.psm")).doesNotExist();
+    }
+
+    @Test
+    void theExactLabelIsTheTopicAndSimilarOnesAreReported() {
+        assertThat(trainOnTable(3, "e.sport", "esport", "--topic", "esport").err())
+                .contains("label 'e.sport' resembles 'esport', but counts as off-topic")
+                .contains("too few distinct on-topic articles: 3");
     }
 }

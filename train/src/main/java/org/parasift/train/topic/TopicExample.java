@@ -67,6 +67,9 @@ public record TopicExample(Article article, String title, Optional<WebPage> page
      * like {@code other}. Returns empty if that is ambiguous.
      */
     public static Optional<String> onTopicLabel(List<String> labels, String name) {
+        if (labels.contains(name)) {
+            return Optional.of(name);
+        }
         Stream<Predicate<String>> rules =
                 Stream.of(FieldNames.plain(name)::equals, POSITIVE::contains, label -> !NEGATIVE.contains(label));
         return rules.map(rule -> labels.stream()

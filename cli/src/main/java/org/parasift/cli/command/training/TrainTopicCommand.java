@@ -19,8 +19,10 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.corpus.InputException;
 import org.parasift.train.eval.Binomial;
 import org.parasift.train.eval.Scores;
+import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.topic.OwnTopicTraining;
 import org.parasift.train.topic.TopicExample;
@@ -117,23 +119,46 @@ public final class TrainTopicCommand extends BaseCommand {
         }
         List<Article> articles = examples.stream().map(TopicExample::article).toList();
         VectorTable table = vectors.read(console, articles).orElseGet(VectorTable::builtIn);
-        OwnTopicTraining.Result result = new OwnTopicTraining(news, name, table, recall, seed).run(examples);
+        OwnTopicTraining.Result result = train(new OwnTopicTraining(news, name, table, recall, seed), examples);
         console.describe(
                 summary(source, result) + ModelOption.writeAndDescribe(console, result.model(), output),
                 OptionValues.isDash(output));
     }
 
+    private OwnTopicTraining.Result train(OwnTopicTraining training, List<TopicExample> examples) throws IOException {
+        try {
+            return training.run(examples);
+        } catch (TooFewRowsException e) {
+            throw new IOException((other == null ? data : data + ", " + other) + ": " + e.getMessage(), e);
+        }
+    }
+
     private String onTopicLabel(Corpus corpus, String name) {
         List<String> labels = corpus.labels();
-        return TopicExample.onTopicLabel(labels, name)
+        String found = TopicExample.onTopicLabel(labels, name)
                 // A name that matches no label is probably misspelled, unless the labels name no topic.
-                .filter(label -> topic == null
-                        || !TopicExample.namesTopic(label)
-                        || FieldNames.plain(label).equals(FieldNames.plain(name)))
-                .orElseThrow(() -> corpus.invalid(
-                        "the labels " + String.join(", ", labels.subList(0, Math.min(20, labels.size())))
-                                + (labels.size() > 20 ? " and more" : ""),
-                        "--topic with the one that marks on-topic articles"));
+                .filter(label -> topic == null || !TopicExample.namesTopic(label) || isSimilar(label, name))
+                .orElseThrow(() -> noTopicLabel(corpus));
+        for (String label : labels) {
+            if (!label.equals(found) && isSimilar(label, found)) {
+                console.complain(data + ": label " + InputException.quote(label) + " resembles "
+                        + InputException.quote(found) + ", but counts as off-topic");
+            }
+        }
+        return found;
+    }
+
+    private static boolean isSimilar(String one, String other) {
+        return FieldNames.plain(one).equals(FieldNames.plain(other));
+    }
+
+    private InputException noTopicLabel(Corpus corpus) {
+        List<String> labels = corpus.labels();
+        String listed = "the labels " + String.join(", ", labels.subList(0, Math.min(20, labels.size())))
+                + (labels.size() > 20 ? " and more" : "");
+        return topic == null
+                ? corpus.invalid(listed, "--topic with the one that marks on-topic articles")
+                : corpus.invalid("--topic " + InputException.quote(topic), "one of " + listed);
     }
 
     private void read(String source, boolean onTopic, List<TopicExample> into) throws IOException {
