@@ -18,6 +18,7 @@ import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Suggestion;
 import picocli.CommandLine;
@@ -157,7 +158,10 @@ public final class Parasift {
             console.complain(message(e));
             return ExitCode.UNUSABLE_MODEL;
         }
-        if (e instanceof InputException || e instanceof InvalidInputException || e instanceof IOException) {
+        if (e instanceof InputException
+                || e instanceof InvalidInputException
+                || e instanceof TooFewRowsException
+                || e instanceof IOException) {
             console.complain(message(e));
             return ExitCode.BAD_INPUT;
         }

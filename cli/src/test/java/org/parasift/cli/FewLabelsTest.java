@@ -78,4 +78,13 @@ class FewLabelsTest {
         Files.delete(vectors);
         assertThat(labels("aleph\ntav\n")).isEqualTo("1\n2\n");
     }
+
+    @Test
+    void aStrayFullStopIsNoClassAndUselessVectorsAreReported() throws IOException {
+        Path vectors = Files.writeString(root.resolve("tagged.vec"), "goal_NOUN 1 0\ntreaty_NOUN 0 1\n");
+        String rows =
+                "label,text\nsport,goal one\nsport,goal two\nsport.,goal six\nworld,treaty one\nworld,treaty two\n";
+        Run run = Run.in(root, rows, "train", "-", "--vectors", vectors, "-o", root.resolve("tagged.psm"));
+        assertThat(run.err()).contains("label 'sport.', read as 'sport'", "tagged.vec: the vectors cover only 0%");
+    }
 }

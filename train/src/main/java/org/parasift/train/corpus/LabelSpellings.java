@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Merges labels that differ only in case, spaces, hyphens or underscores, such as {@code On topic} and {@code
+ * Merges labels that differ only in case, spaces, hyphens, underscores or a final full stop, such as {@code On topic} and {@code
  * on-topic}. Signs at either end or between digits are significant ({@code -1}, {@code B-}, {@code 1-2}). {@code 1.0}
  * equals {@code 1}, because pandas writes integer columns with gaps as floats.
  */
@@ -19,6 +19,7 @@ final class LabelSpellings {
     private static final List<String> KNOWN = List.of("on-topic", "spam");
 
     private static final Pattern WHOLE = Pattern.compile("-?[0-9]+\\.0+");
+    private static final Pattern FINAL_STOP = Pattern.compile("(?<=\\p{L})\\.$");
 
     private final Map<String, String> byPlain = new HashMap<>();
 
@@ -50,8 +51,8 @@ final class LabelSpellings {
         if (WHOLE.matcher(label).matches()) {
             return label.substring(0, label.indexOf('.'));
         }
-        String stripped =
-                Normalizer.normalize(label, Normalizer.Form.NFC).strip().toLowerCase(Locale.ROOT);
+        String folded = Normalizer.normalize(label, Normalizer.Form.NFC).strip().toLowerCase(Locale.ROOT);
+        String stripped = FINAL_STOP.matcher(folded).replaceFirst("");
         StringBuilder plain = new StringBuilder(stripped.length());
         for (int i = 0; i < stripped.length(); i++) {
             char c = stripped.charAt(i);

@@ -240,7 +240,11 @@ public final class TrainCommand extends BaseCommand {
                 "--multi-label requires a linear trainer");
         MultiLabelCorpus corpus = columns.readMultiLabel(console, Objects.requireNonNull(data), multiLabel.separator());
         MultiLabelTraining.run(
-                console, corpus, candidates.all(corpus, vectors.read(console)), seed, output("parasift.psm"));
+                console,
+                corpus,
+                candidates.all(corpus, vectors.read(console, corpus.texts().articles())),
+                seed,
+                output("parasift.psm"));
     }
 
     private void trainTribuo(Path from, Path to) throws IOException {
@@ -255,7 +259,8 @@ public final class TrainCommand extends BaseCommand {
         Path file = TribuoTraining.file(to);
         String replaced = file.equals(to) ? "" : guard.conflict(file).orElse("");
         check(replaced.isEmpty(), file + " would overwrite " + replaced + " (choose another name)");
-        TribuoTraining.run(console, columns.read(console, from), vectors.read(console), settings(from, file));
+        Corpus corpus = columns.read(console, from);
+        TribuoTraining.run(console, corpus, vectors.read(console, corpus.articles()), settings(from, file));
     }
 
     private void trainToStandardOutput(Path from) throws IOException {
@@ -296,7 +301,7 @@ public final class TrainCommand extends BaseCommand {
             CrossValidatedTraining training = new CrossValidatedTraining(corpus, settings, progress, toFile);
             run = fineTunes(corpus)
                     ? training.fineTune(console, base)
-                    : training.fromScratch(candidates, vectors.read(console));
+                    : training.fromScratch(candidates, vectors.read(console, corpus.articles()));
         }
         console.describe(run.summary(), !toFile || report.instead());
         if (report.isWanted()) {

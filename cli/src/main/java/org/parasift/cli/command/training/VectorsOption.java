@@ -21,11 +21,6 @@ final class VectorsOption {
                             + " model, or built-in.")
     private @Nullable Path file;
 
-    /** Reads the table, if the option is given. */
-    Optional<VectorTable> read(Console console) throws IOException {
-        return read(console, List.of());
-    }
-
     /** Reads the table, if the option is given, and warns if a file lacks most words of the data. */
     Optional<VectorTable> read(Console console, List<Article> data) throws IOException {
         if (file == null) {
