@@ -87,7 +87,8 @@ class AdaptationTest {
         assertThat(decisions(model(), other)).containsExactly(Decision.KEEP, Decision.KEEP, Decision.KEEP);
         Adaptation adapted = Adaptation.of(model(), SITE, labelled(6), 1);
         assertThat(decisions(adapted.model(), other)).containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP);
-        assertThat(decisions(adapted.model().withTemplates(SiteTemplates.NONE), other)).endsWith(Decision.DROP);
+        assertThat(decisions(adapted.model().withTemplates(SiteTemplates.NONE), other))
+                .endsWith(Decision.DROP);
         assertThat(adapted.paragraphs()).isEqualTo(60);
         assertThat(adapted.changed()).as("the third of each").isEqualTo(20);
     }
@@ -98,14 +99,16 @@ class AdaptationTest {
         assertThat(adapted.sure()).isEqualTo(60);
         assertThat(adapted.model().fineTuning()).isEmpty();
         assertThat(adapted.recurring()).isEqualTo(20);
-        assertThat(decisions(adapted.model(), article(77))).containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP);
+        assertThat(decisions(adapted.model(), article(77)))
+                .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP);
     }
 
     @Test
     void aLabelOverrulesATemplate() {
         Example offer = new Example(SITE.get(0), 2, "on-topic", "", Sure.YES, "", 0);
         Corpus labelled = new Corpus("a.csv", "a.csv", false, SITE.subList(0, 1), List.of(offer), new TreeMap<>(), 0);
-        assertThat(Adaptation.of(model(), SITE, labelled, 1).model().templates().list()).isEmpty();
+        assertThat(Adaptation.of(model(), SITE, labelled, 1).model().templates().list())
+                .isEmpty();
     }
 
     @Test
