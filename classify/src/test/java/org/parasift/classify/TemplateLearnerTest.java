@@ -67,6 +67,19 @@ class TemplateLearnerTest {
     }
 
     @Test
+    void aTeaserStaysWhereItIsTheLeadOfItsOwnStory() throws IOException {
+        List<List<String>> stories = Briefs.stories(21, "Ukrain|Russia");
+        List<String> own = stories.remove(20);
+        String teaser = "Sudan's army retakes the presidential palace in Khartoum";
+        stories.forEach(story -> story.addAll(List.of("Most read", teaser, "Ten films to see this winter")));
+        own.add(0, teaser);
+        own.addAll(1, Briefs.about("Khartoum").subList(0, 2));
+        ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().withTemplates(learn(stories)).forSite(() -> SITE);
+        assertThat(cleaner.clean(Article.of("", stories.get(0))).template(4)).isPresent();
+        assertThat(cleaner.clean(Article.of("", own)).isRemoved(0)).isFalse();
+    }
+
+    @Test
     void copiesOfAStoryAreNotTemplates() throws IOException {
         List<List<String>> stories = Briefs.stories(4, ".");
         stories.addAll(Collections.nCopies(20, stories.get(0)));

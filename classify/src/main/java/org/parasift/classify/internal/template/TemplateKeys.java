@@ -3,6 +3,7 @@ package org.parasift.classify.internal.template;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.parasift.classify.Template.Match;
 import org.parasift.token.Tailoring;
 import org.parasift.token.TokenKind;
@@ -19,6 +20,9 @@ public final class TemplateKeys {
 
     private static final Tokenizer TOKENIZER = Tokenizer.with(Set.of(Tailoring.ADDRESS));
     private static final long PLACEHOLDER = Tokenizer.hash("0");
+
+    private static final Pattern NUMERIC_DATE =
+            Pattern.compile("\\d{4}([-./])\\d\\d?\\1\\d\\d?|\\d\\d?([-./])\\d\\d?\\2\\d{4}");
 
     /** Longer lines match only by their words. */
     private static final int MAX_LOOSE_CHARS = 400;
@@ -51,7 +55,7 @@ public final class TemplateKeys {
 
     /** Returns the key of the open line, or {@link #NONE}. */
     public long key(Match match) {
-        if (tokens.size() == 0 || (match != Match.WORDS && length > MAX_LOOSE_CHARS)) {
+        if (!hasWordOrDate() || (match != Match.WORDS && length > MAX_LOOSE_CHARS)) {
             return NONE;
         }
         return switch (match) {
@@ -85,6 +89,17 @@ public final class TemplateKeys {
     static long mix(long hash, long next) {
         long mixed = (hash ^ next) * 0x9E3779B97F4A7C15L;
         return mixed ^ (mixed >>> 32);
+    }
+
+    /** Since all numbers count as equal, a line of nothing else would match every cell of a table. */
+    private boolean hasWordOrDate() {
+        for (int i = 0; i < tokens.size(); i++) {
+            if (!isNumber(i)) {
+                return true;
+            }
+        }
+        return tokens.size() > 0
+                && NUMERIC_DATE.matcher(text).region(tokens.start(0), tokens.end(tokens.size() - 1)).lookingAt();
     }
 
     /** Hashes the first tokens, with each run of numbers as one placeholder. */

@@ -20,6 +20,11 @@ public final class TemplateModel {
 
     private static final double THRESHOLD_LOG_ODDS = Candidate.logOdds(THRESHOLD);
 
+    /** An occurrence is an outlier if its score is this far below the typical one, and low in itself. */
+    private static final double OUTLIER_LOG_ODDS = 4;
+
+    private static final double MAX_OUTLIER_SCORE = 0.2;
+
     /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
     private static final double DECIMALS = 1000;
 
@@ -57,10 +62,7 @@ public final class TemplateModel {
         return text.toString();
     }
 
-    /**
-     * Decides each line by its typical score. An occurrence with a much lower score, such as a story's own lead among its
-     * teasers, can still fall below the threshold; {@link Template#minScore} is where it does.
-     */
+    /** Decides each line by its typical score, and finds the {@link Template#minScore} for single occurrences. */
     public List<Template> decide(List<Candidate> lines) {
         TemplateFeatures features = new TemplateFeatures();
         return lines.stream().map(line -> decide(line, features.of(line))).toList();
@@ -71,7 +73,7 @@ public final class TemplateModel {
         double slope = weights.getOrDefault(TemplateFeatures.scoreFeature(line), 0.0);
         double logOdds = base + slope * line.meanLogOdds();
         boolean drop = logOdds >= THRESHOLD_LOG_ODDS;
-        double minScore = drop && slope > 0 ? Logistic.of((THRESHOLD_LOG_ODDS - base) / slope) : 0;
+        double minScore = drop ? minScore(line, base, slope) : 0;
         LineCounts counts = line.counts();
         return new Template(
                 counts.site().name(),
@@ -82,6 +84,18 @@ public final class TemplateModel {
                 counts.site().articles(),
                 rounded(Logistic.of(logOdds)),
                 rounded(minScore));
+    }
+
+    /**
+     * Returns the score at which an occurrence falls below the threshold, or is an outlier. A headline that is a teaser on
+     * many pages is such an outlier on its own page, and the training labels do not tell the two uses apart.
+     */
+    private static double minScore(Candidate line, double base, double slope) {
+        double belowThreshold = slope > 0 ? Logistic.of((THRESHOLD_LOG_ODDS - base) / slope) : 0;
+        double outlier = Logistic.of(line.meanLogOdds() - OUTLIER_LOG_ODDS);
+        // In title case every word looks like a name, so such a pattern also covers unrelated sub-headings.
+        boolean mixed = line.counts().match() == Template.Match.NAMES;
+        return Math.max(belowThreshold, mixed ? outlier : Math.min(outlier, MAX_OUTLIER_SCORE));
     }
 
     /** Returns the log-odds of boilerplate for some features. */

@@ -18,6 +18,7 @@ class TemplateKeysTest {
             WORDS ~ Watch on Deadline ~ WATCH ON DEADLINE!
             WORDS ~ Updated 3 hours ago ~ Updated 12 hours ago
             WORDS ~ Published 2024-03-01 10:15 ~ Published 7.11.2025
+            WORDS ~ 2024-03-01 10:15 ~ 7.11.2025
             WORDS ~ Posted on the 3rd at 10am ~ Posted on the 21st at 4pm
             WORDS ~ 发布于2024年3月1日 ~ 发布于2025年11月17日
             NAMES ~ By Ann Lee ~ By Jean-Paul Van Dam
@@ -51,6 +52,9 @@ class TemplateKeysTest {
     @ParameterizedTest
     @CsvSource(delimiterString = " ~ ", quoteCharacter = '`', textBlock = """
             WORDS ~ * * *
+            WORDS ~ $40
+            WORDS ~ 1,250,000
+            WORDS ~ 2019 56kg 0.6%
             NAMES ~ nothing here is a name
             NAMES ~ 12 34
             PREFIX ~ Read more:
