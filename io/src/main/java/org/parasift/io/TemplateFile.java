@@ -1,0 +1,130 @@
+package org.parasift.io;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
+import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.io.document.InvalidInputException;
+import org.parasift.io.internal.write.Csv;
+import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.DataReader;
+import org.parasift.train.io.DataReaders;
+import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.IoMessages;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.RecordOptions;
+
+/**
+ * Reads and writes {@link SiteTemplates} as a CSV table with one row per template.
+ *
+ * <pre>
+ * site,line,articles,site_articles,fraction,decision,match,probability,min_score
+ * example.com,Sign up for our newsletter,58,60,0.967,drop,words,0.998,0
+ * </pre>
+ *
+ * <p>Only {@code line} and {@code decision} are required, and {@code fraction} is ignored when reading. The file may have been
+ * saved by a spreadsheet, with another separator, encoding or column order. A site or line that a spreadsheet would evaluate as a
+ * formula is written after an apostrophe, which reading removes.
+ */
+public final class TemplateFile {
+    private static final long LARGEST_ROW = 1 << 24;
+
+    /** Lets the table reader find the header and check the encoding of the text columns. */
+    private static final FieldNames FIELDS =
+            new FieldNames(Map.of(Field.TEXT, "line", Field.LABEL, "decision", Field.SITE, "site"));
+
+    private TemplateFile() {}
+
+    /**
+     * Reads a template file.
+     *
+     * @param file the file
+     * @return the templates, in the order of the rows
+     * @throws IOException if the file cannot be read
+     * @throws InvalidInputException if the header or a row is invalid
+     */
+    public static SiteTemplates read(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return read(in, file.toString());
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(file.toString(), e), e);
+        }
+    }
+
+    /**
+     * Reads a template file from a stream, and closes the stream.
+     *
+     * @param in the bytes of the file
+     * @param name the file name, for messages
+     * @return the templates, in the order of the rows
+     * @throws IOException if the stream cannot be read
+     * @throws InvalidInputException if the header or a row is invalid
+     */
+    public static SiteTemplates read(InputStream in, String name) throws IOException {
+        RecordOptions options = new RecordOptions(name, FIELDS, Optional.empty(), false, LARGEST_ROW);
+        try (in;
+                DataReader table = DataReaders.open(in, options, Optional.of(false))) {
+            List<Template> templates = new ArrayList<>();
+            TemplateKeys keys = new TemplateKeys();
+            for (DataRecord record = table.next(); record != null; record = table.next()) {
+                if (!record.wrong().isEmpty() || table.row().isEmpty()) {
+                    String problem = record.wrong().isEmpty() ? "not a table row" : record.wrong();
+                    throw new MalformedDataException(record.line(), problem);
+                }
+                templates.add(new TemplateRow(table.row().get(), record.line()).parse(keys));
+            }
+            return SiteTemplates.of(templates);
+        } catch (MalformedDataException e) {
+            throw InvalidInputException.in(name, withoutOptionHint(e));
+        }
+    }
+
+    /** The table reader suggests options that apply to articles only. */
+    private static MalformedDataException withoutOptionHint(MalformedDataException problem) {
+        String message = String.valueOf(problem.getMessage())
+                .replaceFirst("; see --[a-z-]+\\)$", ")")
+                .replaceFirst(" \\(see --[a-z-]+\\)", "");
+        return new MalformedDataException(problem.line(), message);
+    }
+
+    /**
+     * Writes a template file. An existing file is replaced only when the new one is complete.
+     *
+     * @param templates the templates
+     * @param file the file; its folder is created if necessary
+     * @throws IOException if the file cannot be written
+     */
+    public static void write(SiteTemplates templates, Path file) throws IOException {
+        AtomicFile.write(file, out -> write(templates, out));
+    }
+
+    /**
+     * Writes a template file to a stream, in UTF-8.
+     *
+     * @param templates the templates
+     * @param out the stream, which is flushed and left open
+     * @throws IOException if the stream cannot be written
+     */
+    public static void write(SiteTemplates templates, OutputStream out) throws IOException {
+        Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+        text.write(Csv.line(TemplateRow.COLUMNS.toArray()));
+        for (Template template : templates.list()) {
+            text.write(Csv.line(TemplateRow.format(template)));
+        }
+        text.flush();
+    }
+}

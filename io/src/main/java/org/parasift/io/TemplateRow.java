@@ -1,0 +1,147 @@
+package org.parasift.io;
+
+import static org.parasift.train.io.MalformedDataException.quote;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.template.TemplateIndex;
+import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.MalformedDataException;
+import org.parasift.train.io.TableRow;
+
+/** Converts between a {@link Template} and a row of a {@link TemplateFile}. */
+final class TemplateRow {
+    static final List<String> COLUMNS = List.of(
+            "site", "line", "articles", "site_articles", "fraction", "decision", "match", "probability", "min_score");
+
+    /** Matches the start of a formula. Leading apostrophes are included, so that adding one more is reversible. */
+    private static final Pattern FORMULA = Pattern.compile("'*+[-=+@\t\r\n＝＋－＠]");
+
+    /** Allows the {@code .0} that pandas adds to a column with blank cells. */
+    private static final Pattern COUNT = Pattern.compile("[0-9]{1,9}(?:[.,]0)?");
+
+    private static final Pattern DECIMAL = Pattern.compile("(?:[0-9]+[.,]?[0-9]*|[.,][0-9]+)(?:[eE][-+]?[0-9]+)?");
+
+    private final TableRow row;
+    private final List<String> names;
+    private final long lineNumber;
+
+    TemplateRow(TableRow row, long lineNumber) {
+        this.row = row;
+        this.names = row.header().names().stream().map(FieldNames::plain).toList();
+        this.lineNumber = lineNumber;
+    }
+
+    /** Returns a template's cells, in the order of {@link #COLUMNS}. */
+    static Object[] format(Template template) {
+        return new Object[] {
+            escape(template.site()),
+            escape(template.line()),
+            template.articles(),
+            template.siteArticles(),
+            decimal(Math.round(template.fraction() * 1000) / 1000.0),
+            template.action().name().toLowerCase(Locale.ROOT),
+            template.match().name().toLowerCase(Locale.ROOT),
+            decimal(template.probability()),
+            decimal(template.minScore())
+        };
+    }
+
+    private static String escape(String text) {
+        return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+    }
+
+    private static String decimal(double value) {
+        return BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
+    }
+
+    /** Returns the row's template, or throws {@link MalformedDataException}. */
+    Template parse(TemplateKeys keys) {
+        Action action = choice("decision", Action.values(), "drop, keep or auto");
+        Match match = cell("match").isBlank() ? Match.WORDS : choice("match", Match.values(), "words, names or prefix");
+        int articles = count("articles");
+        int siteArticles = count("site_articles");
+        if (siteArticles > 0 && articles > siteArticles) {
+            throw invalid("articles", "at most site_articles, which is " + siteArticles);
+        }
+        Template template = new Template(
+                text("site"),
+                text("line"),
+                match,
+                action,
+                siteArticles == 0 ? 0 : articles,
+                siteArticles,
+                probability("probability", action == Action.DROP ? 1 : 0),
+                probability("min_score", 0));
+        if (action != Action.AUTO) {
+            requireMatchable(template, keys);
+        }
+        return template;
+    }
+
+    private void requireMatchable(Template template, TemplateKeys keys) {
+        try {
+            TemplateIndex.key(template, keys);
+        } catch (IllegalArgumentException e) {
+            String message = String.valueOf(e.getMessage());
+            throw new MalformedDataException(
+                    lineNumber, message.replace("'" + template.line() + "'", quote(template.line())));
+        }
+    }
+
+    private String text(String column) {
+        String text = cell(column);
+        return text.startsWith("'") && FORMULA.matcher(text).lookingAt() ? text.substring(1) : text;
+    }
+
+    private <E extends Enum<E>> E choice(String column, E[] choices, String expected) {
+        for (E choice : choices) {
+            if (choice.name().equalsIgnoreCase(cell(column).strip())) {
+                return choice;
+            }
+        }
+        throw invalid(column, expected);
+    }
+
+    private int count(String column) {
+        String value = cell(column).strip();
+        if (value.isEmpty()) {
+            return 0;
+        }
+        if (!COUNT.matcher(value).matches()) {
+            throw invalid(column, "a whole number");
+        }
+        return (int) number(value);
+    }
+
+    private double probability(String column, double ifBlank) {
+        String value = cell(column).strip();
+        if (value.isEmpty()) {
+            return ifBlank;
+        }
+        if (!DECIMAL.matcher(value).matches() || number(value) > 1) {
+            throw invalid(column, "a number from 0 to 1");
+        }
+        return number(value);
+    }
+
+    private static double number(String value) {
+        return Double.parseDouble(value.replace(',', '.'));
+    }
+
+    /** Returns the value in a column, or an empty string if the table has no such column. */
+    private String cell(String column) {
+        int index = names.indexOf(FieldNames.plain(column));
+        return index < 0 ? "" : row.cell(index);
+    }
+
+    private MalformedDataException invalid(String column, String expected) {
+        return new MalformedDataException(lineNumber, column + " " + quote(cell(column)), expected);
+    }
+}
