@@ -22,6 +22,7 @@ import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.DataReader;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.DataRecord;
+import org.parasift.train.io.Decompression;
 import org.parasift.train.io.Field;
 import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.IoMessages;
@@ -50,7 +51,7 @@ public final class TemplateFile {
     private TemplateFile() {}
 
     /**
-     * Reads a template file.
+     * Reads a template file, which may be compressed.
      *
      * @param file the file
      * @return the templates, in the order of the rows
@@ -77,7 +78,8 @@ public final class TemplateFile {
     public static SiteTemplates read(InputStream in, String name) throws IOException {
         RecordOptions options = new RecordOptions(name, FIELDS, Optional.empty(), false, LARGEST_ROW);
         try (in;
-                DataReader table = DataReaders.open(in, options, Optional.of(false))) {
+                InputStream bytes = Decompression.open(in, name, Decompression.USUAL_RATIO);
+                DataReader table = DataReaders.open(bytes, options, Optional.of(false))) {
             List<Template> templates = new ArrayList<>();
             TemplateKeys keys = new TemplateKeys();
             for (DataRecord record = table.next(); record != null; record = table.next()) {

@@ -54,7 +54,8 @@ final class TemplateRow {
     }
 
     private static String escape(String text) {
-        return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+        String readable = text.replace('\0', ' '); // a table with NUL is refused as binary
+        return FORMULA.matcher(readable).lookingAt() ? "'" + readable : readable;
     }
 
     private static String decimal(double value) {

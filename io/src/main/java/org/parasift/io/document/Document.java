@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
@@ -98,6 +99,17 @@ public sealed interface Document {
             return Site.of(members(), id, origin.folder());
         }
 
+        /**
+         * Returns the site under which templates are learned and applied. Unlike {@link #site()}, it also considers the URL
+         * that a web page declares, which takes precedence over a {@code source} field and the name of a folder.
+         *
+         * @return the site in lower case, or an empty string if it is unknown
+         */
+        public String templateSite() {
+            String pageUrl = origin.page().map(page -> page.metadata().url()).orElse("");
+            return Site.forTemplates(members(), id, origin.folder(), pageUrl);
+        }
+
         /** {@return the record's <code>title</code> or <code>headline</code> field, or an empty string} */
         public String title() {
             return Title.of(members());
@@ -110,7 +122,8 @@ public sealed interface Document {
          * @return a classifier for this article
          */
         public ParagraphClassifier configure(ParagraphClassifier classifier) {
-            ParagraphClassifier own = classifier.forSite(this::site).withTitle(this::title);
+            Supplier<String> site = classifier.model().templates().isEmpty() ? this::site : this::templateSite;
+            ParagraphClassifier own = classifier.forSite(site).withTitle(this::title);
             return origin.page().map(own::forPage).orElse(own);
         }
 

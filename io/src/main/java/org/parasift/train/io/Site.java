@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.classify.internal.text.SiteNames;
 
@@ -21,6 +22,8 @@ public final class Site {
     /** This field names a collection rather than a site if the record also has a URL. */
     private static final String SOURCE = "source";
 
+    private static final Pattern URL = Pattern.compile("(?i)https?://[^/:?#\\s]");
+
     private Site() {}
 
     /**
@@ -31,25 +34,59 @@ public final class Site {
      * @param folder the folder where it was found, with a slash after each name
      */
     public static String of(Map<String, String> members, String id, String folder) {
+        Map<String, String> known = fields(members, folder);
+        Stream<String> hosts =
+                ADDRESSES.stream().flatMap(name -> SiteNames.host(known.getOrDefault(name, "")).stream());
+        return named(known, NAMES)
+                .or(hosts::findFirst)
+                .or(() -> named(known, List.of(SOURCE)))
+                .or(() -> id.startsWith("http") ? SiteNames.host(id) : Optional.empty())
+                .or(() -> namedFolder(folder))
+                .orElse("");
+    }
+
+    /**
+     * Returns the normalized site whose templates apply, or an empty string if it is unknown. Unlike {@link #of}, this
+     * prefers every URL, including the one that a web page declares, to the source field and the folder.
+     *
+     * @param pageUrl the URL that the page declares, or an empty string
+     */
+    public static String forTemplates(Map<String, String> members, String id, String folder, String pageUrl) {
+        Map<String, String> known = fields(members, folder);
+        Stream<String> fields = ADDRESSES.stream().map(name -> known.getOrDefault(name, ""));
+        Stream<String> urls = Stream.of(id, pageUrl).filter(Site::isUrl);
+        return named(known, NAMES)
+                .or(() -> Stream.concat(fields, urls)
+                        .filter(address ->
+                                isUrl(address) || SiteNames.host(address).isPresent())
+                        .findFirst())
+                .or(() -> named(known, List.of(SOURCE)))
+                .or(() -> namedFolder(folder))
+                .map(SiteNames::normalize)
+                .orElse("");
+    }
+
+    private static boolean isUrl(String address) {
+        return URL.matcher(address).lookingAt();
+    }
+
+    /** Returns the record's values and those of folders such as {@code site=cnn}, by plain name. */
+    private static Map<String, String> fields(Map<String, String> members, String folder) {
         Map<String, String> known = new HashMap<>();
         members.forEach((name, value) -> known.putIfAbsent(FieldNames.plain(name), value.strip()));
-        String[] folders = folder.split("/");
-        for (String name : folders) {
+        for (String name : folder.split("/", -1)) {
             int equals = name.indexOf('=');
             if (equals > 0) {
                 known.putIfAbsent(FieldNames.plain(name.substring(0, equals)), name.substring(equals + 1));
             }
         }
-        Stream<String> hosts =
-                ADDRESSES.stream().flatMap(name -> SiteNames.host(known.getOrDefault(name, "")).stream());
-        Stream<String> words = Stream.of(folders)
-                .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter));
-        return named(known, NAMES)
-                .or(hosts::findFirst)
-                .or(() -> named(known, List.of(SOURCE)))
-                .or(() -> id.startsWith("http") ? SiteNames.host(id) : Optional.empty())
-                .or(words::findFirst)
-                .orElse("");
+        return known;
+    }
+
+    private static Optional<String> namedFolder(String folder) {
+        return Stream.of(folder.split("/"))
+                .filter(name -> !name.contains("=") && name.chars().anyMatch(Character::isLetter))
+                .findFirst();
     }
 
     private static Optional<String> named(Map<String, String> known, List<String> names) {
