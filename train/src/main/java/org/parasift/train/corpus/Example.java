@@ -68,9 +68,12 @@ public record Example(
 
     /** Supplies the article's site and title to a classifier, as cleaning does. */
     public ParagraphClassifier configure(ParagraphClassifier classifier) {
-        return classifier
-                .forSite(() -> site.isEmpty() ? metadata.site : Site.of(Map.of("site", site), "", ""))
-                .withTitle(metadata::title);
+        return classifier.forSite(this::templateSite).withTitle(metadata::title);
+    }
+
+    /** Returns the site whose templates apply: that of the site column, or else the one that cleaning would find. */
+    public String templateSite() {
+        return site.isEmpty() ? metadata.site : Site.of(Map.of("site", site), "", "");
     }
 
     /** Returns a copy with another label, kind and certainty. */

@@ -50,6 +50,10 @@ public final class FineTuner {
     public static final int MOST_PARAGRAPHS = 40_000;
 
     private static final String SPAM = "spam";
+
+    /** The manifest entry that {@link Model#withDropThreshold} adds. */
+    private static final String MOVED_THRESHOLD = "topicFilter.dropThreshold";
+
     private static final String HASH = "data.sha256.";
     private static final String VERSION = "version.parasift";
     private static final int NAMED = 200;
@@ -162,21 +166,27 @@ public final class FineTuner {
         TopicFit topic = TopicFit.of(base, topics);
         Model model = topic.model();
         SortedMap<String, String> manifest = new TreeMap<>(model.manifest());
-        manifest.keySet().retainAll(List.of("subject", "markup")); // the entries that affect predictions
+        manifest.keySet()
+                .retainAll(List.of("subject", "markup", MOVED_THRESHOLD)); // the entries that affect predictions
         manifest.put(TOPIC, topic.description());
         manifest.put("fineTuning.paragraphs", Integer.toString(paragraphs.size()));
         if (!paragraphs.isEmpty()) {
             int newArticles = teaching.size() - known.copies(teaching).size();
             CorrectionFit.Result fitted = CorrectionFit.of(paragraphs, newArticles, base.calibration());
             model = model.fineTuned(fitted.tuning());
-            // Thresholds that the user selected with the tune command stay as they are.
-            if (base.manifest().keySet().stream().noneMatch(key -> key.endsWith("policy.goal"))) {
+            if (!hasSelectedThresholds()) {
                 model = model.with(CorrectionFit.policy(base.policy(), newArticles));
             }
             manifest.putAll(fitted.provenance());
             manifest.put("trainer", "fine-tuning (Tribuo LibLinear logistic regression)");
         }
         return model.withManifest(manifest);
+    }
+
+    /** Returns whether the user tuned or set the base model's thresholds, which then stay as they are. */
+    private boolean hasSelectedThresholds() {
+        return base.manifest().keySet().stream()
+                .anyMatch(key -> key.endsWith("policy.goal") || key.equals(MOVED_THRESHOLD));
     }
 
     /** Returns whether rows make up less than half of their article, so that the rest can be its story. */

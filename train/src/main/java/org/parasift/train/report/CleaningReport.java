@@ -14,6 +14,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.Template;
 import org.parasift.train.report.internal.Html;
 
 /**
@@ -28,8 +29,10 @@ public final class CleaningReport {
     private static final int CHARS = 300;
     private static final String TITLE = "Parasift cleaning report";
     private static final String OTHER = "(all others)";
+    private static final String TEMPLATE_REASON = "matches a site template";
 
     private final TopicSection topic = new TopicSection();
+    private final TemplateSection templates = new TemplateSection();
     private final Totals totals = new Totals();
     private final Map<String, Totals> sites = new HashMap<>();
     private final Map<String, Long> reasons = new HashMap<>();
@@ -73,7 +76,13 @@ public final class CleaningReport {
 
     /** Adds an article. Only its own boilerplate counts as removed text, even if the topic filter dropped all of it. */
     public void add(ReportedArticle reported) {
+        add(reported, reported.removingTemplates());
+    }
+
+    /** Adds an article whose {@linkplain ReportedArticle#removingTemplates templates} have already been looked up. */
+    public void add(ReportedArticle reported, List<Template> removing) {
         topic.add(reported);
+        removing.forEach(templates::add);
         CleanedArticle article = reported.anyTopic();
         Totals own = new Totals();
         own.articles = 1;
@@ -86,7 +95,8 @@ public final class CleaningReport {
             }
             own.removed++;
             own.lostChars += span.text().length();
-            reasons.merge(tracked(reasons, span.reason()), 1L, Long::sum);
+            String reason = reported.isByTemplate(span) ? TEMPLATE_REASON : span.reason();
+            reasons.merge(tracked(reasons, reason), 1L, Long::sum);
             countLine(Html.cut(span.text().strip(), CHARS));
         }
         String name = reported.site().isEmpty() ? "(unknown site)" : reported.site();
@@ -150,6 +160,7 @@ public final class CleaningReport {
                 .and("outcomes", View.table(List.of("outcome", "articles"), outcomeRows))
                 .and("bars", reasonBars())
                 .and("sites", siteTable())
+                .and("templates", templates.view())
                 .and("lines", frequent)
                 .unlessZero("undercount", undercount)
                 .and("groups", List.of(shortened.view("Articles with the most boilerplate"), longest));

@@ -1,9 +1,13 @@
 package org.parasift.train.report;
 
+import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
 
@@ -28,6 +32,25 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
                 .or(() -> document.origin().page().map(page -> page.metadata().title()))
                 .orElse("");
         return new ReportedArticle(document.id(), document.site(), title, cleaned, anyTopic);
+    }
+
+    /** Returns a copy with another site. */
+    public ReportedArticle at(String otherSite) {
+        return new ReportedArticle(id, otherSite, title, cleaned, anyTopic);
+    }
+
+    /** Returns the template behind each line that one removed. Like {@link #of}, it is fastest on the cleaning thread. */
+    public List<Template> removingTemplates() {
+        return anyTopic.removed().stream()
+                .filter(this::isByTemplate)
+                .flatMap(span -> anyTopic.template(span.verdict().paragraph().index()).stream())
+                .toList();
+    }
+
+    /** Returns whether a template, rather than a phrase rule or the model, removed a span of {@link #anyTopic}. */
+    boolean isByTemplate(RemovedSpan span) {
+        return span.verdict().basis() == Basis.TEMPLATE
+                && anyTopic.rule(span.verdict().paragraph().index()).isEmpty();
     }
 
     Topic topic() {
