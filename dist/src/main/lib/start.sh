@@ -94,7 +94,7 @@ is_short() {
     files=
     case ${1:-} in
         '' | -* | help | man | completion) return 0 ;;
-        classify | clean | explain) ;;
+        classify | clean | explain | templates) ;;
         *) return 1 ;;
     esac
     shift
@@ -123,7 +123,7 @@ start() {
     compiler=
     case ${1:-} in
         # Less inlining halves the optimizing compiler's CPU time, which it takes from the classifying threads.
-        classify | clean | explain) compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000' ;;
+        classify | clean | explain | templates) compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000' ;;
     esac
     ! is_short "$@" || compiler=-XX:TieredStopAtLevel=1
     heap=

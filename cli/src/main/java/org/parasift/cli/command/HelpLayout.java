@@ -24,6 +24,7 @@ public final class HelpLayout {
             new Group(
                     "Topic options",
                     "--any-topic --topic-threshold --keep-ids --keep-articles-with --skip-off-topic --rejects"),
+            new Group("Boilerplate options", "--learn-templates --templates --drop-threshold"),
             new Group("Web page options", "--body-only --text-only --markup-model"),
             new Group("Phrase rules", "--keep --drop --keep-file --drop-file"),
             new Group(
@@ -38,6 +39,12 @@ public final class HelpLayout {
                     "--text-column --id-column --label-column --article-column --paragraph-column --site-column --kind-column --sure-column"),
             new Group("Large inputs", "--threads --resume"),
             new Group("General options", "--help --version"));
+
+    /** The options that a command inherits from {@link ModelOption} only to explain why it refuses them. */
+    private static final Map<String, List<String>> REFUSED = Map.of(
+            "predict", List.of("--templates", "--drop-threshold"),
+            "train", List.of("--templates"),
+            "tune", List.of("--drop-threshold"));
 
     /** A heading and the space-separated names of its options. */
     private record Group(String heading, String options) {}
@@ -77,7 +84,8 @@ public final class HelpLayout {
     /** Returns a command's visible options by heading, in display order. */
     public static Map<String, List<OptionSpec>> groups(CommandSpec command) {
         List<OptionSpec> common = new ArrayList<>(command.options());
-        common.removeIf(OptionSpec::hidden);
+        List<String> refused = REFUSED.getOrDefault(command.name(), List.of());
+        common.removeIf(option -> option.hidden() || refused.contains(option.longestName()));
         Map<String, List<OptionSpec>> groups = new LinkedHashMap<>();
         groups.put("Options", common);
         for (Group group : GROUPS) {

@@ -17,16 +17,19 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.internal.multilabel.MultiLabelModel;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
+import org.parasift.io.TemplateFile;
 import org.parasift.train.adapt.Adaptation;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Suggestion;
 import picocli.CommandLine.Option;
 
-/** Options that select the text model and its topic filter. */
+/** Options that select the text model, its thresholds, its topic filter and site templates. */
 public final class ModelOption {
     /** Names the built-in model; a file of this name is {@code ./built-in}. */
     static final Path BUILT_IN = Path.of("built-in");
@@ -51,12 +54,29 @@ public final class ModelOption {
     private @Nullable Double topicThreshold;
 
     @Option(
+            names = "--drop-threshold",
+            paramLabel = "P",
+            converter = OptionValues.Probability.class,
+            description = "Drop paragraphs whose spam probability is at least P; lower values remove more boilerplate,"
+                    + " and more story text (default: the model's).")
+    private @Nullable Double dropThreshold;
+
+    @Option(
+            names = "--templates",
+            paramLabel = "FILE",
+            description = "Apply the site templates in FILE, a table from 'parasift templates', in addition to any in"
+                    + " the model. A model that the command writes includes them.")
+    private @Nullable Path templateFile;
+
+    @Option(
             names = "--keep-other-languages",
             description = "Keep plain text in other languages whole instead of cleaning it.")
     private boolean keepOtherLanguages;
 
     /** The bytes of a model from a pipe, once they have been read to find its kind. */
     private byte @Nullable [] piped;
+
+    private SiteTemplates templates = SiteTemplates.NONE;
 
     /** Selects the built-in model unless the user names another. */
     public ModelOption() {}
@@ -70,6 +90,10 @@ public final class ModelOption {
         return model == null || model.equals(BUILT_IN);
     }
 
+    public boolean hasDropThreshold() {
+        return dropThreshold != null;
+    }
+
     /** Returns the model's name for messages. */
     public String shown() {
         return isBuiltIn()
@@ -77,7 +101,7 @@ public final class ModelOption {
                 : OptionValues.isDash(model) ? "standard input" : String.valueOf(model);
     }
 
-    /** Reads the model and applies the topic options. */
+    /** Reads the model and applies the other options. */
     public Model read(Console console) throws IOException {
         return read(console, ModelFile::read);
     }
@@ -87,13 +111,19 @@ public final class ModelOption {
         if (model == null || isBuiltIn() || !MultiLabelModel.startsLikeOne(head(console, model))) {
             return Optional.empty();
         }
-        if (topicThreshold != null) {
-            throw new NoModelException(shown() + ": --topic-threshold does not apply to a multi-label model");
-        }
+        refuseForMultiLabel(topicThreshold, "--topic-threshold");
+        refuseForMultiLabel(dropThreshold, "--drop-threshold");
+        refuseForMultiLabel(templateFile, "--templates");
         return Optional.of(
                 piped == null
                         ? MultiLabelClassifier.load(model)
                         : MultiLabelClassifier.read(new ByteArrayInputStream(piped)));
+    }
+
+    private void refuseForMultiLabel(@Nullable Object value, String option) {
+        if (value != null) {
+            throw new NoModelException(shown() + ": " + option + " does not apply to a multi-label model");
+        }
     }
 
     /** Returns at least the first bytes of a model, or none if it cannot be read, which {@link #read} then reports. */
@@ -132,7 +162,47 @@ public final class ModelOption {
             read = read.withSubjectThreshold(topicThreshold);
         }
         read = keepOtherLanguages ? read.keepOtherLanguages() : read;
-        return anyTopic ? read.anySubject() : read;
+        read = anyTopic ? read.anySubject() : read;
+        return withTemplates(withDropThreshold(read));
+    }
+
+    private Model withDropThreshold(Model read) {
+        if (dropThreshold == null) {
+            return read;
+        }
+        if (!read.labels().contains(read.policy().dropLabel())) {
+            throw new NoModelException(shown() + ": --drop-threshold requires a model with the label "
+                    + read.policy().dropLabel() + " (its labels: " + String.join(", ", read.labels()) + ")");
+        }
+        return read.withDropThreshold(dropThreshold);
+    }
+
+    private Model withTemplates(Model read) throws IOException {
+        if (templateFile == null) {
+            return read;
+        }
+        requireTemplateSupport(read);
+        templates = TemplateFile.read(templateFile);
+        return read.withTemplates(read.templates().plus(templates));
+    }
+
+    /** Throws {@link NoModelException} unless site templates can be learned and applied with the model. */
+    public void requireTemplateSupport(Model read) {
+        if (!read.supportsTemplates()) {
+            throw new NoModelException(shown() + ": site templates require a model with the label "
+                    + read.policy().dropLabel() + " and one other (its labels: " + String.join(", ", read.labels())
+                    + ")");
+        }
+    }
+
+    /** Returns the rows of the {@code --templates} file, once the model has been read. */
+    public SiteTemplates templates() {
+        return templates;
+    }
+
+    /** Returns a check that the sites of the {@code --templates} file occur in the input, once the model has been read. */
+    public TemplateCoverage templateCoverage() {
+        return new TemplateCoverage(String.valueOf(templateFile), templates);
     }
 
     /** Reads a model that can be adapted to a site. */
@@ -194,12 +264,19 @@ public final class ModelOption {
     public static String fingerprint(Model model) {
         return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
                 + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.otherLanguages().isPresent() ? " languages" : ""));
+                + (model.otherLanguages().isPresent() ? " languages" : "")
+                + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }
 
     /** Returns a short string that identifies a multi-label model. */
     public static String fingerprint(MultiLabelClassifier model) {
         return checksum(model.manifest() + " " + model.threshold());
+    }
+
+    private static String checksum(SiteTemplates templates) {
+        CRC32C sum = new CRC32C();
+        templates.list().forEach(template -> sum.update(template.toString().getBytes(StandardCharsets.UTF_8)));
+        return Long.toHexString(sum.getValue());
     }
 
     private static String checksum(String text) {

@@ -10,6 +10,7 @@ import org.parasift.cli.command.cleaning.CleanCommand;
 import org.parasift.cli.command.cleaning.ExplainCommand;
 import org.parasift.cli.command.cleaning.PredictCommand;
 import org.parasift.cli.command.cleaning.RestoreCommand;
+import org.parasift.cli.command.cleaning.TemplatesCommand;
 import org.parasift.cli.command.evaluation.CompareCommand;
 import org.parasift.cli.command.evaluation.EvaluateCommand;
 import org.parasift.cli.command.evaluation.InspectCommand;
@@ -30,7 +31,7 @@ import org.parasift.cli.output.Console;
 public final class Verbs {
     /** All commands, in the order of the help. */
     public static final List<String> NAMES =
-            List.of(("clean classify predict explain restore train evaluate compare tune"
+            List.of(("clean templates classify predict explain restore train evaluate compare tune"
                             + " label agree adapt train-topic train-markup inspect spark bench help completion man")
                     .split(" ", -1));
 
@@ -38,7 +39,7 @@ public final class Verbs {
     private static final Set<String> ABOUT_COMMANDS = Set.of("help", "completion", "man");
 
     /** Commands that classify text, by default with the built-in model. */
-    private static final Set<String> CLASSIFYING = Set.of("classify", "clean", "evaluate", "explain");
+    private static final Set<String> CLASSIFYING = Set.of("classify", "clean", "evaluate", "explain", "templates");
 
     private Verbs() {}
 
@@ -90,6 +91,7 @@ public final class Verbs {
             case "classify" -> new ClassifyCommand().on(console);
             case "predict" -> new PredictCommand().on(console);
             case "clean" -> new CleanCommand().on(console);
+            case "templates" -> new TemplatesCommand().on(console);
             case "restore" -> new RestoreCommand().on(console);
             case "explain" -> new ExplainCommand().on(console);
             case "inspect" -> new InspectCommand().on(console);

@@ -7,12 +7,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import org.parasift.io.document.Document;
 import org.parasift.text.Article;
 
 /** A uniform, deterministic sample of a stream of articles (reservoir sampling). */
 public final class ArticleSample {
     private final int limit;
+    private final Function<Document.Text, String> site;
     private final SplittableRandom random = new SplittableRandom(1);
     private final List<Numbered> drawn = new ArrayList<>();
     private long seen;
@@ -20,7 +22,13 @@ public final class ArticleSample {
     private record Numbered(long number, Labelling.Source source) {}
 
     public ArticleSample(int limit) {
+        this(limit, Document.Text::labelledSite);
+    }
+
+    /** Creates a sample whose articles get their sites from a function. */
+    public ArticleSample(int limit, Function<Document.Text, String> site) {
         this.limit = limit;
+        this.site = site;
     }
 
     public void add(Document.Text document) {
@@ -70,10 +78,10 @@ public final class ArticleSample {
         return named.values();
     }
 
-    private static Labelling.Source source(Document.Text document) {
+    private Labelling.Source source(Document.Text document) {
         Article own = document.article();
         String name = document.origin().folder() + document.id();
         return new Labelling.Source(
-                new Article(name, own.text(), own.paragraphs()), document.labelledSite(), document.title());
+                new Article(name, own.text(), own.paragraphs()), site.apply(document), document.title());
     }
 }

@@ -2,6 +2,7 @@ package org.parasift.cli.label;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +10,7 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Article;
 import org.parasift.train.report.Context;
@@ -22,6 +24,10 @@ final class Suggestions {
     private static final int MAX_REASONS = 2;
     private static final int MAX_QUOTE = 40;
     private static final String SPAM = "spam";
+
+    /** Precedes the reason of a site template in the name of its feature. */
+    private static final String TEMPLATE = "template:";
+
     private static final Context CONTEXT = new Context(Suggestions::beginning);
 
     private Suggestions() {}
@@ -58,6 +64,13 @@ final class Suggestions {
 
     /** Names the strongest feature families and, for a dropped paragraph, describes its surroundings. */
     private static String reason(Explanation why, IntFunction<List<String>> around) {
+        Optional<String> template = why.reasons().stream()
+                .map(Reason::feature)
+                .filter(feature -> feature.startsWith(TEMPLATE))
+                .findFirst();
+        if (template.isPresent()) {
+            return template.get().substring(TEMPLATE.length());
+        }
         boolean drop = isDropped(why.verdict());
         double side = why.label().equals(SPAM) == drop ? 1 : -1;
         String families = why.strongest(why.reasons().size()).stream()

@@ -2,6 +2,7 @@ package org.parasift.cli.output;
 
 import java.util.List;
 import java.util.Locale;
+import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.Topic;
@@ -42,6 +43,7 @@ public final class ArticleOutcomes {
     private long whole;
     private long otherLanguage;
     private long errorPages;
+    private long templateLines;
 
     /** Creates a counter. An article is kept whole if less than the given fraction would remain; 0 disables this. */
     public ArticleOutcomes(double least) {
@@ -63,6 +65,11 @@ public final class ArticleOutcomes {
     /** Counts a cleaned article. */
     public synchronized void count(CleanedArticle article) {
         tally(article.outcome());
+        for (int i = 0; i < article.verdicts().size(); i++) {
+            boolean byTemplate = article.verdicts().get(i).basis() == Basis.TEMPLATE;
+            templateLines +=
+                    byTemplate && article.isRemoved(i) && article.rule(i).isEmpty() ? 1 : 0;
+        }
         boolean dropped = article.isDroppedAsOffTopic();
         offTopicDropped += dropped ? 1 : 0;
         offTopic += dropped || article.topic().orElse(Topic.NOT_CHECKED).status() == Topic.Status.OFF_TOPIC ? 1 : 0;
@@ -82,6 +89,12 @@ public final class ArticleOutcomes {
             case EMPTIED -> emptied++;
             case MOSTLY_DROPPED -> mostlyDropped++;
         }
+    }
+
+    /** Reports the number of lines that site templates removed. */
+    public synchronized void tellTemplates(Console console) {
+        console.say("templates removed " + Figures.count(templateLines, "line")
+                + (resumed > 0 ? ", excluding the interrupted run" : ""));
     }
 
     /** Reports the number of articles in unsupported languages. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.cli.command.MarkupOptions;
 import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.options.BaseCommand;
@@ -17,6 +18,7 @@ import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -71,11 +73,13 @@ abstract class ArticleCommand extends BaseCommand {
     ParagraphClassifier classifier;
     ArticleCleaner cleaner;
     Rescue rescue;
+    TemplateCoverage coverage;
     private MarkupChoice pages;
 
     /** Reads the models, phrases and ids, and builds the classifier and the cleaner. */
     final void load() throws IOException {
         Model read = model.read(console);
+        coverage = model.templateCoverage();
         pages = markup.read(model, read);
         classifier = pages.applyTo(ParagraphClassifier.of(read));
         input.readFor(read);
@@ -85,6 +89,12 @@ abstract class ArticleCommand extends BaseCommand {
         cleaner = rescue.applyTo(ArticleCleaner.of(classifier))
                 .keep(keep.toArray(String[]::new))
                 .drop(drop.toArray(String[]::new));
+    }
+
+    /** Adds templates to those of the model. */
+    final void addTemplates(SiteTemplates more) {
+        classifier = classifier.withTemplates(classifier.model().templates().plus(more));
+        cleaner = cleaner.with(own -> classifier);
     }
 
     /** Describes the inputs, models and rules, which must match to resume a run. */
@@ -114,7 +124,7 @@ abstract class ArticleCommand extends BaseCommand {
     }
 
     final DocumentRun newRun(@Nullable OutputFiles files, boolean resultsOnStandardOutput) {
-        return new DocumentRun(console, input, rescue, files, resultsOnStandardOutput);
+        return new DocumentRun(console, input, rescue, files, resultsOnStandardOutput).checking(coverage);
     }
 
     private static void readPhrases(List<Path> files, List<String> phrases) throws IOException {

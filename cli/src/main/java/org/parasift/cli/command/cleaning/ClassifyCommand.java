@@ -62,6 +62,9 @@ public final class ClassifyCommand extends ArticleCommand {
         boolean json = to == PredictionFormat.JSONL || to == PredictionFormat.JSON;
         input.emptyRows = json;
         check(!details || json, "--details requires --to jsonl or --to json");
+        check(
+                to != PredictionFormat.LABELS || !model.hasDropThreshold(),
+                "--drop-threshold changes decisions, which --to labels does not write");
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         if (multiLabel.isPresent()) {
             classifyMultiLabel(multiLabel.get());
@@ -79,7 +82,10 @@ public final class ClassifyCommand extends ArticleCommand {
         if (files == null || files.records() == 0) {
             out.write(records.header());
         }
-        if (to == PredictionFormat.LABELS && input.isLines() && !hasPhrases() && rescue.isEmpty()) {
+        boolean modelOnly = !hasPhrases()
+                && rescue.isEmpty()
+                && classifier.model().templates().isEmpty();
+        if (to == PredictionFormat.LABELS && input.isLines() && modelOnly) {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
         }
@@ -92,6 +98,7 @@ public final class ClassifyCommand extends ArticleCommand {
         out.write(array.end());
         out.flush();
         run.sum();
+        coverage.warn(console);
         outcomes.tellLanguages(console);
         splitRows.warn(console, classifier.model().labels());
     }

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
@@ -29,6 +32,7 @@ import org.parasift.io.internal.write.CleanedRecords.Entry;
 import org.parasift.io.internal.write.JoinedTexts;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictionRecords;
+import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.CleaningReport;
 import org.parasift.train.report.ReportedArticle;
 import picocli.CommandLine.Command;
@@ -48,7 +52,7 @@ import picocli.CommandLine.Option;
 
                 Examples:
                   parasift clean article.txt
-                  parasift clean articles.csv -o clean.csv --report removed.html
+                  parasift clean articles.csv -o clean.csv --learn-templates --report removed.html
                   parasift clean articles.csv -o clean.csv.gz --results --skip-off-topic --rejects rejects.csv
                   parasift clean articles/ --out-dir clean/
                   parasift clean articles.jsonl --to jsonl -o clean.jsonl --resume
@@ -113,6 +117,12 @@ public final class CleanCommand extends ArticleCommand {
                     "Prefix ' to values that a spreadsheet would evaluate, which start with = + - or @ and are not numbers.")
     private boolean csvSafe;
 
+    @Option(
+            names = "--learn-templates",
+            description = "First find the boilerplate that recurs on each site of the input, as 'parasift templates'"
+                    + " does, and remove it too. The rows of a --templates file take precedence.")
+    private boolean learnTemplates;
+
     @Mixin
     private final ReportOption report = new ReportOption();
 
@@ -126,13 +136,16 @@ public final class CleanCommand extends ArticleCommand {
     private String cannotClean = "";
 
     private record Cleaned(
-            @Nullable CleanedArticle result, @Nullable ReportedArticle reported, Supplier<Entry> entry) {
+            @Nullable CleanedArticle result, @Nullable Reported reported, Supplier<Entry> entry) {
         static final Cleaned SKIPPED = new Cleaned(null, null, () -> new Entry("", ""));
 
         static Cleaned formatted(CleanedArticle result, String line) {
             return new Cleaned(result, null, () -> new Entry(line, ""));
         }
     }
+
+    /** What the report needs of an article, computed while the worker thread still holds its analysis. */
+    private record Reported(ReportedArticle article, List<Template> templates) {}
 
     private final CleaningReport summary = new CleaningReport();
     private @Nullable Rejects rejects;
@@ -182,6 +195,7 @@ public final class CleanCommand extends ArticleCommand {
         check(
                 !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
                 "--report - requires all other output to go to files");
+        check(!learnTemplates || requestField == null, "--learn-templates cannot answer requests one by one");
         load();
         cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
         Model read = classifier.model();
@@ -194,10 +208,23 @@ public final class CleanCommand extends ArticleCommand {
                 throw new NoModelException(cannotClean);
             }
         }
-        write(() -> "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
+        if (learnTemplates) {
+            model.requireTemplateSupport(read);
+        }
+        String how = "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
-                + (rejects == null ? "" : " rejects " + rejectsName));
+                + (rejects == null ? "" : " rejects " + rejectsName) + (learnTemplates ? " learn-templates" : "");
+        try (InputReadings readings =
+                learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
+            write(readings, how);
+        }
         console.out().flush();
+        if (requestField == null) { // a client's pages declare their sites only after they are counted
+            coverage.warn(console);
+        }
+        if (usesTemplates()) {
+            outcomes.tellTemplates(console);
+        }
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
             boolean piped = !elsewhere || input.names().contains("-");
@@ -205,7 +232,11 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    private void write(Supplier<String> how) throws IOException {
+    private boolean usesTemplates() {
+        return learnTemplates || !classifier.model().templates().isEmpty();
+    }
+
+    private void write(InputReadings readings, String how) throws IOException {
         List<Path> others = new ArrayList<>();
         if (removed != null && !OptionValues.isDash(removed)) {
             others.add(removed);
@@ -214,20 +245,66 @@ public final class CleanCommand extends ArticleCommand {
         Optional.ofNullable(rejects).flatMap(Rejects::file).ifPresent(others::add);
         try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
                 Rejects rejected = rejects) {
-            write(others, how, files -> {
+            Optional<TemplateCheckpoint> checkpoint = checkpoint(how);
+            write(others, () -> how, files -> {
                 if (rejected != null) {
                     rejected.open(files, rejectsIndex);
                 }
                 if (into == null) {
-                    toOne(files);
+                    prepareTemplates(readings, checkpoint);
+                    toOne(readings, files);
                 } else {
-                    toFolder(files, into);
+                    try (InPlaceJournal journal = files == null ? openJournal() : null) {
+                        prepareTemplates(readings, checkpoint);
+                        toFolder(readings, files, into, journal);
+                    }
                 }
                 if (rejected != null) {
                     rejected.end();
                 }
             });
+            if (checkpoint.isPresent()) {
+                checkpoint.get().delete();
+            }
         }
+    }
+
+    private Optional<TemplateCheckpoint> checkpoint(String how) {
+        if (folder != null) {
+            return Optional.of(TemplateCheckpoint.in(folder, how));
+        }
+        return output.file()
+                .filter(file -> !AtomicFile.isDevice(file))
+                .map(file -> TemplateCheckpoint.beside(file, how));
+    }
+
+    private @Nullable InPlaceJournal openJournal() throws IOException {
+        return InPlaceJournal.open(Objects.requireNonNull(folder), input.names(), resume)
+                .orElse(null);
+    }
+
+    /** Adds the learned templates to the cleaner: those of an interrupted run, or else new ones. */
+    private void prepareTemplates(InputReadings readings, Optional<TemplateCheckpoint> checkpoint) throws IOException {
+        Optional<SiteTemplates> saved =
+                resume && checkpoint.isPresent() ? checkpoint.get().read() : Optional.empty();
+        SiteTemplates learned = saved.isPresent() ? saved.get() : learn(readings, checkpoint);
+        if (learnTemplates) {
+            addTemplates(TemplateOverrides.learnedUnder(model.templates(), learned));
+        }
+    }
+
+    private SiteTemplates learn(InputReadings readings, Optional<TemplateCheckpoint> checkpoint) throws IOException {
+        if (checkpoint.isPresent()) {
+            checkpoint.get().delete();
+        }
+        SiteTemplates learned = learnTemplates
+                ? new TemplateLearning(console, readings, input.threads()).learn(classifier)
+                : SiteTemplates.NONE;
+        // A folder has no other checkpoint that would notice a changed template file.
+        if (checkpoint.isPresent() && (learnTemplates || (folder != null && usesTemplates()))) {
+            checkpoint.get().write(learned);
+        }
+        return learned;
     }
 
     private CleanedRecords newRecords() {
@@ -242,7 +319,7 @@ public final class CleanCommand extends ArticleCommand {
         return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
     }
 
-    private void toOne(@Nullable OutputFiles files) throws IOException {
+    private void toOne(InputReadings readings, @Nullable OutputFiles files) throws IOException {
         OutputFiles own = output.toFile() ? files : null;
         RecordOutput out = own == null ? console.out() : own.out(0);
         RecordOutput spans = spans(files);
@@ -250,8 +327,8 @@ public final class CleanCommand extends ArticleCommand {
                 own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
         JsonArray array = new JsonArray(to == OutputFormat.JSON, own != null && own.isContinued(0));
         CleanedRecords records = newRecords();
-        scanColumns(records);
-        DocumentRun run = newRun(files, own == null);
+        scanColumns(readings, records);
+        DocumentRun run = newRun(files, own == null).from(readings);
         exitCode = run.run(document -> clean(records, document, ""), new DocumentRun.Sink<Cleaned>() {
             @Override
             public void write(Document document, Cleaned cleaned) throws IOException {
@@ -283,9 +360,9 @@ public final class CleanCommand extends ArticleCommand {
         run.sum();
     }
 
-    private void scanColumns(CleanedRecords records) throws IOException {
+    private void scanColumns(InputReadings readings, CleanedRecords records) throws IOException {
         if (records.isSequential() || (rejects != null && rejects.mayBeTable())) {
-            ColumnScan.run(console, input, document -> {
+            ColumnScan.run(readings, input, document -> {
                 records.expect(document);
                 if (rejects != null && document instanceof Document.Text text) {
                     rejects.expect(text);
@@ -294,14 +371,17 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    private void toFolder(@Nullable OutputFiles files, OutputFolder into) throws IOException {
+    private void toFolder(
+            InputReadings readings, @Nullable OutputFiles files, OutputFolder into, @Nullable InPlaceJournal journal)
+            throws IOException {
         RecordOutput spans = spans(files);
         boolean leave = resume && spans == null && rejects == null;
-        scanColumns(new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
+        Predicate<String> finished = journal == null ? name -> leave && into.has(name) : journal::isFinished;
+        scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
         long[] stale = new long[1];
-        DocumentRun run = newRun(files, OptionValues.isDash(removed));
+        DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
         exitCode = run.run(
-                document -> leave && into.has(into.name(document))
+                document -> finished.test(into.name(document))
                         ? Cleaned.SKIPPED
                         : clean(newRecords(), document, into.name(document)),
                 new DocumentRun.Sink<Cleaned>() {
@@ -317,11 +397,14 @@ public final class CleanCommand extends ArticleCommand {
                         }
                         if (result != null && skipOffTopic && result.isDroppedAsOffTopic()) {
                             stale[0] += into.has(name) ? 1 : 0;
-                        } else if (document instanceof Document.Text text && !(leave && into.has(name))) {
+                        } else if (document instanceof Document.Text text && !finished.test(name)) {
                             Optional<String> conflict = conflict(text, name);
                             if (conflict.isPresent()) {
                                 run.fail(name + ": --out-dir would overwrite " + conflict.get());
                                 return;
+                            }
+                            if (journal != null) {
+                                journal.add(name, cleaned.text());
                             }
                             into.write(name, cleaned.text());
                         }
@@ -336,6 +419,9 @@ public final class CleanCommand extends ArticleCommand {
                         account(document, Cleaned.SKIPPED);
                     }
                 });
+        if (journal != null) {
+            journal.complete();
+        }
         if (stale[0] > 0) {
             console.complain(folder + " already had " + Figures.count(stale[0], "file")
                     + " of skipped articles; none was deleted");
@@ -365,7 +451,7 @@ public final class CleanCommand extends ArticleCommand {
         if (removed != null) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
-        ReportedArticle reported = report.isWanted() ? ReportedArticle.of(text, cleaner, result) : null;
+        Reported reported = report.isWanted() ? reported(text, result) : null;
         if (records.isSequential()) {
             return new Cleaned(result, reported, () -> records.of(text, result, file));
         }
@@ -389,9 +475,15 @@ public final class CleanCommand extends ArticleCommand {
             rejects.write(text, result, guard);
         }
         if (report.isWanted()) {
-            summary.add(Objects.requireNonNullElseGet(
-                    cleaned.reported(), () -> ReportedArticle.of(text, cleaner, text.clean(cleaner))));
+            Reported reported =
+                    Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
+            summary.add(reported.article(), reported.templates());
         }
+    }
+
+    private Reported reported(Document.Text text, CleanedArticle result) {
+        ReportedArticle article = ReportedArticle.of(text, cleaner, result);
+        return new Reported(usesTemplates() ? article.at(text.templateSite()) : article, article.removingTemplates());
     }
 
     /** Describes the file that writing a record to the output folder would destroy, if any. */

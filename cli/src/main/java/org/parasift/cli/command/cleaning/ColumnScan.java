@@ -8,8 +8,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.parasift.cli.command.options.InputOptions;
-import org.parasift.cli.output.Console;
-import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 
@@ -21,14 +19,14 @@ final class ColumnScan {
     private ColumnScan() {}
 
     /** Reads the input once in advance. Does nothing for a pipe, or for one file whose records all have the same columns. */
-    static void run(Console console, InputOptions input, Consumer<Document> expect) throws IOException {
+    static void run(InputReadings readings, InputOptions input, Consumer<Document> expect) throws IOException {
         List<String> names = input.names();
         Predicate<Path> rereadable = path -> Files.isRegularFile(path) || Files.isDirectory(path);
         if (names.contains("-") || !names.stream().map(Path::of).allMatch(rereadable)) {
             return;
         }
         boolean oneFile = names.size() == 1 && Files.isRegularFile(Path.of(names.get(0)));
-        try (Documents documents = input.open(console)) {
+        try (InputReadings.Reading documents = readings.open()) {
             while (documents.hasNext()) {
                 Document document = documents.next();
                 if (oneFile

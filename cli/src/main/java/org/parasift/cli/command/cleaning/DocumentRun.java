@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.parasift.cli.command.ExitCode;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
@@ -48,6 +50,8 @@ final class DocumentRun {
     private final ProgressBar progress;
     private final Map<Layout, Long> layouts = new EnumMap<>(Layout.class);
     private final Set<String> rescued = new HashSet<>();
+    private InputReadings readings;
+    private Consumer<Document.Text> observer = text -> {};
     private long before;
     private long records;
     private long failed;
@@ -66,26 +70,40 @@ final class DocumentRun {
             boolean resultsOnStandardOutput) {
         this.console = console;
         this.input = input;
+        this.readings = InputReadings.streaming(console, input);
         this.rescue = rescue;
         this.files = files;
         this.progress = new ProgressBar(console, resultsOnStandardOutput);
     }
 
+    /** Takes the records from an input that is also read by others. */
+    DocumentRun from(InputReadings shared) {
+        readings = shared;
+        return this;
+    }
+
+    /** Passes the site of every article to a check, including the articles that an interrupted run has finished. */
+    DocumentRun checking(TemplateCoverage coverage) {
+        observer = text -> coverage.add(text::templateSite);
+        return this;
+    }
+
     /** Processes all documents that an interrupted run has not finished, and returns the exit code. */
     <R> int run(Function<Document, R> work, Sink<R> sink) throws IOException {
         try (progress;
-                Documents documents = input.open(console);
+                InputReadings.Reading documents = readings.open();
                 OrderedTasks<Done<R>> tasks =
                         new OrderedTasks<>(input.threads(), done -> write(done, sink, documents))) {
-            documents.onIdle(() -> tasks.flush(documents::isInputReady, () -> flush(console, files)));
+            Documents reader = documents.reader();
+            reader.onIdle(() -> tasks.flush(reader::isInputReady, () -> flush(console, files)));
             skip(documents, sink);
             while (documents.hasNext()) {
                 Document document = documents.next();
                 tasks.submit(size(document), () -> done(document, work));
             }
             tasks.finish();
-            sink.end(documents);
-            console.tell(documents.notices(), documents.replaced());
+            sink.end(reader);
+            console.tell(reader.notices(), reader.replaced());
             RescueOptions.tellUnmatched(rescue, console, rescued);
         }
         return failed > 0 && !input.lenient() ? ExitCode.BAD_INPUT : ExitCode.DONE;
@@ -96,7 +114,7 @@ final class DocumentRun {
     }
 
     /** Estimates the memory and work that a record needs, in chars. */
-    private static long size(Document document) {
+    static long size(Document document) {
         if (!(document instanceof Document.Text text)) {
             return ((Document.Failed) document).source().length();
         }
@@ -127,7 +145,7 @@ final class DocumentRun {
         console.counts().tell(found + (seconds < 2 ? "" : speed));
     }
 
-    private <R> void skip(Documents documents, Sink<R> sink) throws IOException {
+    private <R> void skip(InputReadings.Reading documents, Sink<R> sink) throws IOException {
         if (files != null) {
             failed = files.failed();
             console.counts().failedBefore(failed);
@@ -159,7 +177,7 @@ final class DocumentRun {
         return new Done<>(failure, work.apply(failure));
     }
 
-    private <R> void write(Done<R> done, Sink<R> sink, Documents documents) throws IOException {
+    private <R> void write(Done<R> done, Sink<R> sink, InputReadings.Reading documents) throws IOException {
         if (done.document() instanceof Document.Failed failure) {
             if (input.strict()) {
                 throw new IOException(failure.reason());
@@ -189,8 +207,11 @@ final class DocumentRun {
         if (rescue.lists(document.id())) {
             rescued.add(document.id());
         }
-        if (document instanceof Document.Text text && text.origin().format() == Format.TEXT) {
-            layouts.merge(Layout.of(text.article()), 1L, Long::sum);
+        if (document instanceof Document.Text text) {
+            observer.accept(text);
+            if (text.origin().format() == Format.TEXT) {
+                layouts.merge(Layout.of(text.article()), 1L, Long::sum);
+            }
         }
     }
 }

@@ -10,6 +10,9 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Basis;
+import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Link;
@@ -17,6 +20,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.Verdict;
@@ -27,6 +31,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
@@ -103,8 +108,15 @@ public final class ExplainCommand extends BaseCommand {
         Optional<MultiLabelClassifier> multiLabel = model.readMultiLabel(console);
         Function<Document.Text, String> explainer =
                 multiLabel.isPresent() ? labelExplainer(multiLabel.get()) : paragraphExplainer();
-        output.write(
-                console, ids.isEmpty() ? out -> explainAll(explainer, out) : out -> explainSelected(explainer, out));
+        TemplateCoverage coverage = model.templateCoverage();
+        output.write(console, out -> {
+            if (ids.isEmpty()) {
+                explainAll(explainer, coverage, out);
+            } else {
+                explainSelected(explainer, coverage, out);
+            }
+        });
+        coverage.warn(console);
         splitRows.warn(console, modelLabels);
     }
 
@@ -130,11 +142,11 @@ public final class ExplainCommand extends BaseCommand {
         return new LabelExplanations(classifier, labels, new ContributionList(reasons))::of;
     }
 
-    private void explainAll(Function<Document.Text, String> explainer, RecordOutput out) throws IOException {
-
+    private void explainAll(Function<Document.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
+            throws IOException {
         Function<Document, String> explain = document ->
                 document instanceof Document.Text text ? explainer.apply(text) : document.id() + ": not explained\n\n";
-        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile());
+        DocumentRun run = new DocumentRun(console, input, Rescue.NONE, null, !output.toFile()).checking(coverage);
         exitCode = run.run(explain, (document, text) -> {
             splitRows.add(document);
             out.write(text);
@@ -145,7 +157,8 @@ public final class ExplainCommand extends BaseCommand {
     }
 
     /** Reads the whole input, because ids may repeat. Errors in other records do not matter. */
-    private void explainSelected(Function<Document.Text, String> explainer, RecordOutput out) throws IOException {
+    private void explainSelected(Function<Document.Text, String> explainer, TemplateCoverage coverage, RecordOutput out)
+            throws IOException {
         Set<String> wanted = ids.stream().map(ExplainCommand::normalize).collect(Collectors.toSet());
         Set<String> missing = new TreeSet<>(wanted);
         String example = "";
@@ -160,6 +173,7 @@ public final class ExplainCommand extends BaseCommand {
                 missing.remove(id);
                 if (document instanceof Document.Text text) {
                     splitRows.add(text);
+                    coverage.add(text::templateSite);
                     out.write(explainer.apply(text));
                 } else if (document instanceof Document.Failed failed) {
                     console.complain(failed.reason());
@@ -195,6 +209,7 @@ public final class ExplainCommand extends BaseCommand {
         topic.ifPresent(found -> explainTopic(text, document, configured, found));
         // Older models have no topic model; their topic score is explained with each paragraph.
         ParagraphClassifier own = topic.isPresent() ? configured.anyTopic() : configured;
+        CleanedArticle cleaned = ArticleCleaner.of(own).clean(article);
         IntFunction<List<String>> around = context.of(article);
         for (Explanation why : paragraph == null ? own.explain(article) : List.of(own.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
@@ -203,9 +218,26 @@ public final class ExplainCommand extends BaseCommand {
             String actual = describe(verdicts.get(index), policy);
             String withoutTopic = describe(why.verdict(), policy);
             text.append(actual + (actual.equals(withoutTopic) ? "" : "without the topic filter: " + withoutTopic));
-            explain(text, classifier.model(), why, around.apply(index));
+            if (why.verdict().basis() == Basis.TEMPLATE) {
+                text.append(describe(cleaned.template(index).orElseThrow()));
+            } else {
+                explain(text, classifier.model(), why, around.apply(index));
+            }
         }
         return text.toString();
+    }
+
+    private static String describe(Template template) {
+        String action = template.action() == Template.Action.DROP ? "dropped" : "kept";
+        String lines =
+                switch (template.match()) {
+                    case WORDS -> "the same words as";
+                    case NAMES -> "the same words, apart from names, as";
+                    case PREFIX -> "the same prefix as";
+                };
+        return action + " by a template for " + (template.site().isEmpty() ? "every site" : template.site())
+                + (template.articles() > 0 ? ": " + template.reason() : "")
+                + "\nit matches lines with " + lines + " “" + normalize(template.line()) + "”\n\n";
     }
 
     private void explainTopic(StringBuilder text, Document.Text document, ParagraphClassifier classifier, Topic topic) {

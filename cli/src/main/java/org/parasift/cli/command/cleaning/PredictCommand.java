@@ -90,6 +90,8 @@ public final class PredictCommand extends BaseCommand {
         check(
                 !input.joined() || input.article().isEmpty(),
                 "predict treats every row as a separate text; use classify for the paragraphs of articles");
+        refuse("--templates", "applies to the lines of articles; use clean or classify");
+        refuse("--drop-threshold", "does not change the label that predict writes; use clean or classify");
         input.readWholeRecords();
         TextPredictor predictor = TextPredictor.load(console, model);
         PredictedRows.Options options = new PredictedRows.Options(
@@ -109,7 +111,7 @@ public final class PredictCommand extends BaseCommand {
             console.writing(files);
         }
         if (rows.isTable()) {
-            ColumnScan.run(console, input, rows::expect);
+            ColumnScan.run(InputReadings.streaming(console, input), input, rows::expect);
         }
         RecordOutput out = files == null ? console.out() : files.out(0);
         JsonArray array = new JsonArray(to == PredictedRows.Form.JSON, files != null && files.isContinued(0));

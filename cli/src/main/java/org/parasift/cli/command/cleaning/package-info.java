@@ -1,6 +1,6 @@
 /**
- * The commands that apply a model to articles: {@code clean}, {@code classify}, {@code predict}, {@code explain} and
- * {@code restore}. Start with
+ * The commands that apply a model to articles: {@code clean}, {@code templates}, {@code classify}, {@code predict},
+ * {@code explain} and {@code restore}. Start with
  * {@link org.parasift.cli.command.cleaning.CleanCommand}; {@code DocumentRun} reads the input and distributes it to threads.
  *
  * <p>Internal: not part of the API.

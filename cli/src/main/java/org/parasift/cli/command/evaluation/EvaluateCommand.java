@@ -80,6 +80,7 @@ public final class EvaluateCommand extends BaseCommand {
         ParagraphClassifier classifier = ParagraphClassifier.of(model.read(console));
         Corpus corpus =
                 columns.read(console, data).spelledLike(classifier.model().labels());
+        model.templateCoverage().check(corpus, console);
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();

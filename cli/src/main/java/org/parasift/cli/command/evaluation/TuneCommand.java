@@ -130,12 +130,14 @@ public final class TuneCommand extends BaseCommand {
     protected void run() throws IOException {
         boolean modelOut = OptionValues.isDash(output);
         check(!(modelOut && json.instead()), "-o - and --json - cannot both write to standard output");
+        refuse("--drop-threshold", "cannot be combined with tune, which selects that threshold");
         Model old = model.read(console);
         if (old.labels().size() != 2 || !old.labels().contains("spam")) {
             throw new NoModelException(model.shown() + ": the model has the labels " + String.join(", ", old.labels())
                     + " (thresholds require spam and one other label)");
         }
         Corpus corpus = columns.read(console, data).spelledLike(old.labels());
+        model.templateCoverage().check(corpus, console);
         Evaluation.Judged judged = Evaluation.judged(ParagraphClassifier.of(old), corpus, Intervals.NONE);
         Evaluation evaluation = judged.evaluation();
         List<Prediction> predictions = Evaluation.forAnyThreshold(old, judged.predictions());

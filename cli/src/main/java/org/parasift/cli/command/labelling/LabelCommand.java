@@ -15,6 +15,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.UnlabelledArticles;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.label.ArticleSample;
 import org.parasift.cli.label.DesktopBrowser;
 import org.parasift.cli.label.LabelApi;
@@ -23,6 +24,7 @@ import org.parasift.cli.label.LabelServer;
 import org.parasift.cli.label.Labelling;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
 import org.parasift.train.corpus.InputException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -87,7 +89,7 @@ public final class LabelCommand extends BaseCommand {
         Path labels = Objects.requireNonNull(output);
         Model read = model.readNews(console);
         LabelFile file = LabelFile.open(labels);
-        Labelling labelling = new Labelling(file, articles());
+        Labelling labelling = new Labelling(file, articles(read));
         if (labelling.size() == 0) {
             throw new InputException(String.join(", ", input.names()), 0, "no article", "at least one");
         }
@@ -117,8 +119,9 @@ public final class LabelCommand extends BaseCommand {
         }
     }
 
-    private Collection<Labelling.Source> articles() throws IOException {
-        ArticleSample articles = new ArticleSample(sample);
+    private Collection<Labelling.Source> articles(Model read) throws IOException {
+        ArticleSample articles = new ArticleSample(
+                sample, read.templates().isEmpty() ? Document.Text::labelledSite : Document.Text::templateSite);
         try (Documents documents = input.open(console)) {
             UnlabelledArticles.read(console, documents, input.strict(), articles::add);
         }
@@ -126,7 +129,11 @@ public final class LabelCommand extends BaseCommand {
             console.say("articles  " + sample + " of " + Figures.grouped(articles.seen())
                     + ", sampled at random (see --sample)");
         }
-        return articles.sources();
+        Collection<Labelling.Source> sources = articles.sources();
+        TemplateCoverage coverage = model.templateCoverage();
+        sources.forEach(source -> coverage.add(source::site));
+        coverage.warn(console);
+        return sources;
     }
 
     /** Writes the model, overwriting only one that was trained from the same label file. */

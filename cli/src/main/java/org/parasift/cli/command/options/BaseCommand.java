@@ -57,6 +57,11 @@ public abstract class BaseCommand implements Callable<Integer> {
         }
     }
 
+    /** Fails with a usage error if an option was given; {@code reason} follows its name in the message. */
+    protected final void refuse(String option, String reason) {
+        check(!spec.commandLine().getParseResult().hasMatchedOption(option), option + " " + reason);
+    }
+
     /** Looks up a command by name; null selects the program itself. */
     public final CommandSpec verb(@Nullable String name) {
         Map<String, CommandLine> verbs = spec.root().subcommands();

@@ -104,6 +104,9 @@ public final class SingleOutputOption {
 
     /** Returns the default file name in a folder, such as {@code classify.csv}. */
     private static String name(CommandSpec verb) {
+        if (verb.name().equals("templates")) {
+            return "templates.csv";
+        }
         OptionSpec form = verb.findOption("--to");
         Object value = form == null ? "" : form.getValue();
         String to = value.toString().toLowerCase(Locale.ROOT);

@@ -25,6 +25,10 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         String name = String.valueOf(Path.of(base.shown()).getFileName());
         FineTuneRun.Result run =
                 FineTuneRun.run(corpus, settings, new FineTuneRun.Base(model, name, Seeds.articles(console)), progress);
+        if (base.hasDropThreshold() && !run.selection().fineTuned()) {
+            console.complain("--drop-threshold was not stored, because a linear model was selected over the fine-tuned"
+                    + " one; pass it to clean instead");
+        }
         LearningCurve.Learner learner = run.selection().fineTuned()
                 ? new FineTuner(model, settings.seed())::fit
                 : learner(run.training(), settings);

@@ -20,6 +20,7 @@ final class MultiLabelTraining {
             "--model",
             "--any-topic",
             "--topic-threshold",
+            "--drop-threshold",
             "--held-out",
             "--report",
             "--compact",

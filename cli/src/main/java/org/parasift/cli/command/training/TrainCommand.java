@@ -59,7 +59,8 @@ public final class TrainCommand extends BaseCommand {
             List.of("--trainer", "--trainer-config", "--recipe", "--vectors", "--compact", "--preset", "--shipped");
 
     /** Options that apply only to fine-tuning. */
-    private static final List<String> BASE_OPTIONS = List.of("--model", "--any-topic", "--topic-threshold");
+    private static final List<String> BASE_OPTIONS =
+            List.of("--model", "--any-topic", "--topic-threshold", "--drop-threshold");
 
     @Parameters(arity = "0..1", paramLabel = "DATA", description = DataOptions.DATA + " Default: the seeds.")
     private @Nullable Path data;
@@ -175,6 +176,7 @@ public final class TrainCommand extends BaseCommand {
 
     @Override
     protected void run() throws IOException {
+        refuse("--templates", "does not apply to training; pass it to clean or evaluate with the trained model");
         if (printSettings) {
             check(
                     spec.commandLine().getParseResult().matchedArgs().size() == 1,

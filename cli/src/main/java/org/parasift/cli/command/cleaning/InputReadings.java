@@ -1,0 +1,219 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.Closeable;
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.options.InputOptions;
+import org.parasift.cli.output.Console;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.internal.binary.TemporaryFile;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.TableRow;
+
+/**
+ * Opens a command's input, once or repeatedly. Repeated readings parse a small input only once, and copy standard input to a
+ * temporary file. Not thread-safe.
+ */
+final class InputReadings implements Closeable {
+    /** The estimated bytes of an object with its header and reference, such as a paragraph or an element. */
+    private static final int OBJECT_BYTES = 100;
+
+    private static final int RECORD_BYTES = 500;
+
+    private final Console console;
+    private final InputOptions input;
+    private final boolean repeated;
+    private long memory;
+    private @Nullable FileChannel standardInput;
+    private @Nullable Recording recording;
+
+    /** All records, and the reader that has finished reading them. */
+    private record Recording(List<Document> records, Documents reader) {}
+
+    /** One pass over the records. */
+    interface Reading extends Closeable {
+        boolean hasNext();
+
+        Document next();
+
+        /** Returns the fraction read so far, or a negative number if it is unknown. */
+        double share();
+
+        /** Returns the reader, which has the warnings and the header once all records are read. */
+        Documents reader();
+    }
+
+    private InputReadings(Console console, InputOptions input, boolean repeated, long memory) {
+        this.console = console;
+        this.input = input;
+        this.repeated = repeated;
+        this.memory = memory;
+    }
+
+    /** Streams the input without keeping anything. */
+    static InputReadings streaming(Console console, InputOptions input) {
+        return new InputReadings(console, input, false, 0);
+    }
+
+    /** Makes the input readable any number of times, keeping its records if they fit in an eighth of the heap. */
+    static InputReadings repeated(Console console, InputOptions input) {
+        for (String name : input.names()) {
+            Path path = Path.of(name);
+            boolean pipe = Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
+            if (pipe && !name.equals(Documents.STANDARD_INPUT)) {
+                throw new InputException(
+                        name, 0, "a pipe or device", "a file, a folder or -, because templates need two readings");
+            }
+        }
+        return new InputReadings(console, input, true, Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    /** Starts at the first record. */
+    Reading open() throws IOException {
+        if (recording != null) {
+            return new Replay(recording);
+        }
+        boolean spools = repeated && input.names().contains(Documents.STANDARD_INPUT);
+        return new Parsing(Documents.open(input.names(), input.readOptions(), spools ? spooled() : console.in()));
+    }
+
+    private InputStream spooled() throws IOException {
+        if (standardInput == null) {
+            standardInput = TemporaryFile.open();
+            console.in().transferTo(Channels.newOutputStream(standardInput));
+        }
+        return new FilterInputStream(Channels.newInputStream(standardInput.position(0))) {
+            @Override
+            public void close() {} // the next reading needs the file
+        };
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (standardInput != null) {
+            standardInput.close();
+        }
+    }
+
+    /** Estimates the heap that a record occupies, assuming two bytes per char. */
+    private static long bytes(Document document) {
+        if (!(document instanceof Document.Text text)) {
+            Document.Failed failed = (Document.Failed) document;
+            return RECORD_BYTES + 2L * failed.source().length() + bytes(failed.rows());
+        }
+        Document.Origin origin = text.origin();
+        long article = 2L * text.article().text().length()
+                + (long) OBJECT_BYTES * text.article().paragraphs().size();
+        long json = origin.json()
+                .map(object -> 2L * (object.line().length() + object.text().length()))
+                .orElse(0L);
+        // The markup of a page is not accessible. It takes a few times the memory of its text.
+        long page = origin.page().isPresent() ? 4 * article : 0;
+        return RECORD_BYTES + article + json + page + bytes(origin.rows());
+    }
+
+    private static long bytes(List<TableRow> rows) {
+        long bytes = 0;
+        for (TableRow row : rows) {
+            bytes += 2 * row.size()
+                    + row.source().length()
+                    + (long) OBJECT_BYTES * row.cells().size();
+        }
+        return bytes;
+    }
+
+    /** Reads the input, and records it unless it turns out to be too large. */
+    private final class Parsing implements Reading {
+        private final Documents reader;
+        private final ArrayList<Document> records = new ArrayList<>();
+        private long held;
+
+        Parsing(Documents reader) {
+            this.reader = reader;
+        }
+
+        @Override
+        public boolean hasNext() {
+            boolean more = reader.hasNext();
+            if (!more && memory > 0) {
+                recording = new Recording(records, reader);
+            }
+            return more;
+        }
+
+        @Override
+        public Document next() {
+            Document document = reader.next();
+            if (memory > 0) {
+                record(document);
+            }
+            return document;
+        }
+
+        private void record(Document document) {
+            records.add(document);
+            held += bytes(document);
+            if (held > memory) {
+                memory = 0;
+                records.clear();
+                records.trimToSize();
+            }
+        }
+
+        @Override
+        public double share() {
+            return reader.share();
+        }
+
+        @Override
+        public Documents reader() {
+            return reader;
+        }
+
+        @Override
+        public void close() throws IOException {
+            reader.close();
+        }
+    }
+
+    private static final class Replay implements Reading {
+        private final Recording recording;
+        private int next;
+
+        Replay(Recording recording) {
+            this.recording = recording;
+        }
+
+        @Override
+        public boolean hasNext() {
+            return next < recording.records().size();
+        }
+
+        @Override
+        public Document next() {
+            return recording.records().get(next++);
+        }
+
+        @Override
+        public double share() {
+            return (double) next / Math.max(1, recording.records().size());
+        }
+
+        @Override
+        public Documents reader() {
+            return recording.reader();
+        }
+
+        @Override
+        public void close() {}
+    }
+}

@@ -1,0 +1,60 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Optional;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.io.TemplateFile;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.io.AtomicFile;
+
+/**
+ * A hidden file with the settings of an unfinished run, followed by the templates that it learned. A resumed run cannot learn
+ * them again if the input is being cleaned in place.
+ */
+record TemplateCheckpoint(Path file, String settings) {
+    /** Returns the checkpoint of a run that fills a folder. */
+    static TemplateCheckpoint in(Path folder, String settings) {
+        return new TemplateCheckpoint(folder.resolve(".parasift.templates"), settings);
+    }
+
+    /** Returns the checkpoint of a run that writes one file. */
+    static TemplateCheckpoint beside(Path output, String settings) {
+        return new TemplateCheckpoint(output.resolveSibling("." + output.getFileName() + ".templates"), settings);
+    }
+
+    /** Returns the templates of an interrupted run, if there was one. It must have had the same settings. */
+    Optional<SiteTemplates> read() throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            byte[] head = head();
+            if (!Arrays.equals(head, in.readNBytes(head.length))) {
+                String found = "left by a run with other inputs, options or model";
+                throw new InputException(file.toString(), 0, found, "the same command, or omit --resume");
+            }
+            return Optional.of(TemplateFile.read(in, file.toString()));
+        }
+    }
+
+    void write(SiteTemplates learned) throws IOException {
+        AtomicFile.writeToDisk(file, out -> {
+            out.write(head());
+            TemplateFile.write(learned, out);
+        });
+    }
+
+    void delete() throws IOException {
+        Files.deleteIfExists(file);
+    }
+
+    private byte[] head() {
+        return (settings + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+}
