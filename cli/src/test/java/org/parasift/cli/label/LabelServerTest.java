@@ -11,6 +11,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
+import org.parasift.classify.Template.Action;
+import org.parasift.classify.Template.Match;
 import org.parasift.text.Article;
 import org.parasift.train.eval.PairedComparison;
 import org.parasift.train.eval.Scores;
@@ -112,6 +117,31 @@ class LabelServerTest {
         assertThat(learned(key)).isEqualTo(1);
         served.post("undo", key, "{}");
         assertThat(learned(key)).isZero();
+    }
+
+    @Test
+    void templatesOfTheArticlesSiteAreSuggestedBeforeAndAfterTraining() throws IOException, InterruptedException {
+        String footer = "The government has praised the work of this newsroom.";
+        Template template = new Template("news.example", footer, Match.WORDS, Action.DROP, 58, 60, 0.6, 0);
+        served.close();
+        served = Served.start(
+                folder.resolve("labels.csv"),
+                List.of(
+                        Article.of("a", List.of("Talks ended on Monday without a treaty.", footer)),
+                        Article.of("b", List.of("Iran and Iraq agreed on a ceasefire on Friday.", footer))),
+                false,
+                ParagraphClassifier.builtIn().anyTopic().withTemplates(SiteTemplates.of(List.of(template))));
+        String key = served.key();
+        assertFooterIsSuggestedAsSpam(key);
+        served.post("finish", key, "{\"article\":0,\"paragraph\":0,\"shown\":[\"on-topic\",\"spam\"]}");
+        assertThat(learned(key)).isEqualTo(1);
+        assertFooterIsSuggestedAsSpam(key);
+    }
+
+    private void assertFooterIsSuggestedAsSpam(String key) throws IOException {
+        JsonNode footer = served.post("article", key, "{\"article\":1}").json().at("/paragraphs/1");
+        assertThat(footer.path("proposed").asText()).isEqualTo("spam");
+        assertThat(footer.path("reason").asText()).isEqualTo("in 58 of 60 articles of this site");
     }
 
     private int learned(String key) throws IOException, InterruptedException {

@@ -43,7 +43,11 @@ final class Served implements AutoCloseable {
     }
 
     static Served start(Path labels, List<Article> articles, boolean blind) throws IOException {
-        ParagraphClassifier classifier = ParagraphClassifier.builtIn();
+        return start(labels, articles, blind, ParagraphClassifier.builtIn());
+    }
+
+    static Served start(Path labels, List<Article> articles, boolean blind, ParagraphClassifier classifier)
+            throws IOException {
         Labelling labelling = new Labelling(
                 LabelFile.open(labels),
                 articles.stream()

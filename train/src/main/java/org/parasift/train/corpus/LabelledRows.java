@@ -170,7 +170,7 @@ final class LabelledRows {
         Document.Origin origin = new Document.Origin(file, "", Format.CSV, false, "", json)
                 .withRows(reader.row().stream().toList(), List.of());
         Document.Text document = new Document.Text(id, NO_TEXT, origin);
-        return new Example.Metadata(document.title(), document.site());
+        return new Example.Metadata(document.title(), document.templateSite());
     }
 
     private List<DataRecord> records(ArticleRows.Rows article) {

@@ -3,8 +3,11 @@ package org.parasift.train.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
 
 class CleaningReportTest {
     private final ArticleCleaner cleaner =
@@ -26,6 +29,28 @@ class CleaningReportTest {
                         "× 3",
                         "<p>The talks ended.</p>")
                 .doesNotContain("<script", "<i>", "<b>");
+    }
+
+    @Test
+    void templatesAreListedEscapedAndShareOneReason() {
+        List<Template> templates = IntStream.range(0, 210)
+                .mapToObj(i -> new Template(
+                        "site" + i, "Follow <b>us</b>", Template.Match.WORDS, Template.Action.DROP, i + 1, 300, 1, 0))
+                .toList();
+        ArticleCleaner own = ArticleCleaner.builtIn().anyTopic().withTemplates(SiteTemplates.of(templates));
+        for (Template template : templates) {
+            report.add("a", template.site(), own.forSite(template::site).clean("The talks ended.\nFollow <b>us</b>"));
+        }
+        String html = report.html();
+        assertThat(html)
+                .contains(
+                        "210 templates removed 210 lines",
+                        "site0</th><td><bdi>Follow &lt;b&gt;us&lt;/b&gt;</bdi></td><td>1 of 300</td><td>1</td>",
+                        "10 other templates not shown")
+                .doesNotContain("<b>");
+        assertThat(html.substring(html.indexOf("id=\"reasons\""), html.indexOf("id=\"sites\"")))
+                .containsOnlyOnce("matches a site template")
+                .doesNotContain("of 300");
     }
 
     @Test

@@ -66,6 +66,11 @@ final class InputReadings implements Closeable {
 
     /** Makes the input readable any number of times, keeping its records if they fit in an eighth of the heap. */
     static InputReadings repeated(Console console, InputOptions input) {
+        return repeated(console, input, Runtime.getRuntime().maxMemory() / 8);
+    }
+
+    /** Makes the input readable any number of times, keeping its records if they fit in so many bytes. */
+    static InputReadings repeated(Console console, InputOptions input, long memory) {
         for (String name : input.names()) {
             Path path = Path.of(name);
             boolean pipe = Files.exists(path) && !Files.isRegularFile(path) && !Files.isDirectory(path);
@@ -74,7 +79,7 @@ final class InputReadings implements Closeable {
                         name, 0, "a pipe or device", "a file, a folder or -, because templates need two readings");
             }
         }
-        return new InputReadings(console, input, true, Runtime.getRuntime().maxMemory() / 8);
+        return new InputReadings(console, input, true, memory);
     }
 
     /** Starts at the first record. */
