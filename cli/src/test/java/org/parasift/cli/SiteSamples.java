@@ -80,6 +80,6 @@ final class SiteSamples {
     }
 
     static long footers(String text) {
-        return text.split(FOOTER, -1).length - 1;
+        return text.split(FOOTER, -1).length - 1L;
     }
 }

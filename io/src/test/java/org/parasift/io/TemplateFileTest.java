@@ -76,8 +76,12 @@ class TemplateFileTest {
 
     @Test
     void readsWhatSpreadsheetsSave() throws IOException {
-        String table = "Decision;Note;Line;Site;Site articles;Articles;Fraction;Min_score;Probability\r\n;;;;;;;;\r\n"
-                + "DROP ;mine;Abonnez-vous à la lettre;https://www.Example.com/;60;58;97%;0,125;0,998\r\n\r\n";
+        String table = """
+                Decision;Note;Line;Site;Site articles;Articles;Fraction;Min_score;Probability
+                ;;;;;;;;
+                DROP ;mine;Abonnez-vous à la lettre;https://www.Example.com/;60;58;97%;0,125;0,998
+
+                """.replace("\n", "\r\n");
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table).getBytes(UTF_8)));
         assertEquals(List.of(FOOTER), read(table.getBytes(Charset.forName("windows-1252"))));
         assertEquals(List.of(FOOTER), read(("\uFEFF" + table.replace(';', '\t')).getBytes(UTF_16LE)));
