@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.spark.SparkConf;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
+import org.parasift.classify.Template;
+import org.parasift.classify.TemplateLearner;
 import org.parasift.cli.Main;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ArticleOptions;
@@ -92,9 +95,10 @@ public final class ClassifyCorpus implements Callable<Integer> {
     private @Nullable String rejects;
 
     @Option(
-            names = "--site-memory",
-            description = "Treat lines that recur on a site as more likely to be spam. Reads the corpus twice.")
-    private boolean siteMemory;
+            names = {"--learn-templates", "--site-memory"},
+            description = "First find the lines that recur on each site, and remove those that are boilerplate."
+                    + " They are saved as OUT/_templates.csv.")
+    private boolean learnTemplates;
 
     @Option(
             names = "--to",
@@ -146,6 +150,11 @@ public final class ClassifyCorpus implements Callable<Integer> {
             throw new ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "--rejects requires --skip-off-topic");
         }
+        if (learnTemplates && typed("--templates").isPresent()) {
+            throw new ParameterException(
+                    Objects.requireNonNull(spec).commandLine(),
+                    "--learn-templates cannot be combined with --templates; learn first, then edit OUT/_templates.csv");
+        }
         requireVersion(org.apache.spark.package$.MODULE$.SPARK_VERSION());
         boolean own = SparkSession.getDefaultSession().isEmpty();
         SparkSession spark =
@@ -157,18 +166,15 @@ public final class ClassifyCorpus implements Callable<Integer> {
             spark.conf().set("spark.sql.legacy.parquet.nanosAsLong", "true");
             // The default, INT96, loses the time zone flag and overflows in other readers.
             spark.conf().set("spark.sql.parquet.outputTimestampType", "TIMESTAMP_MICROS");
-            // A Path would collapse the slashes of hdfs://host, so use the option as it was typed.
-            List<String> typed =
-                    Objects.requireNonNull(spec).findOption("--model").stringValues();
-            Model read = model.read(console, file -> SharedModel.read(typed.get(typed.size() - 1), spark));
+            Model read = readModel(spark);
             MarkupChoice pages = markup.read(model, read);
             articles.readFor(read);
             if (skipOffTopic && read.judgesSubject() && read.topicModel().isEmpty()) {
                 throw new NoModelException(
                         model.shown() + ": --skip-off-topic requires a topic model (use the built-in model)");
             }
-            if (siteMemory) {
-                SiteLines.requireUse(read);
+            if (learnTemplates && !SiteLines.areUsedBy(read)) {
+                model.requireTemplateSupport(read);
             }
             return run(spark, read, pages);
         } finally {
@@ -176,6 +182,26 @@ public final class ClassifyCorpus implements Callable<Integer> {
                 spark.stop();
             }
         }
+    }
+
+    /** Reads the model and applies its options. The model and the template file can be on any Hadoop file system. */
+    private Model readModel(SparkSession spark) throws IOException {
+        // ModelOption would look for the template file on the local disk only.
+        Objects.requireNonNull(spec).findOption("--templates").setValue(null);
+        Model read =
+                model.read(console, file -> SharedModel.read(typed("--model").orElseThrow(), spark));
+        Optional<String> templates = typed("--templates");
+        if (templates.isEmpty()) {
+            return read;
+        }
+        model.requireTemplateSupport(read);
+        return SharedModel.withTemplates(read, templates.get(), spark);
+    }
+
+    /** Returns an option's value as it was typed, because a {@code Path} collapses the slashes of {@code hdfs://host}. */
+    private Optional<String> typed(String option) {
+        return Objects.requireNonNull(spec).findOption(option).stringValues().stream()
+                .reduce((earlier, later) -> later);
     }
 
     /** Defaults to a local master that is not reachable from other machines. */
@@ -198,7 +224,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
         Notices notices = new Notices();
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
-        String command = (articles.readOptions() + " " + partSize + " " + siteMemory + " " + to + " "
+        String command = (articles.readOptions() + " " + partSize + " " + learnTemplates + " " + to + " "
                         + ModelOption.fingerprint(read) + pages.text() + rescue.text()
                         + (skipOffTopic ? " skip " + rejects : "") + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
@@ -206,15 +232,18 @@ public final class ClassifyCorpus implements Callable<Integer> {
             console.say("done      nothing to resume in " + out + ", which is complete");
             return ExitCode.DONE;
         }
+        // Loaded with -m, the saved model then classifies web pages as the built-in one does.
+        Model shared = learnTemplates && model.isBuiltIn() ? read.withBuiltInMarkup() : read;
         CorpusRun run = new CorpusRun(
                 spark,
                 articles.readOptions(),
-                SharedModel.of(read, pages, rescue, spark),
+                SharedModel.of(shared, pages, rescue, spark),
                 output,
                 skipped,
                 to == To.PARQUET ? "parquet" : "json",
                 Folders.of(files));
-        TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), siteMemory, command);
+        SiteLearning learning = learnTemplates ? new SiteLearning(this::describe) : null;
+        TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), learning, command);
         console.tell(report.notices, report.replaced);
         report.reasons.forEach(console::complain);
         console.counts().add(report.records);
@@ -223,6 +252,25 @@ public final class ClassifyCorpus implements Callable<Integer> {
         console.counts()
                 .tell(skipOffTopic ? "; " + Figures.count(report.skipped, "off-topic article") + " left out" : "");
         return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;
+    }
+
+    private void describe(TemplateLearner.Result result) {
+        long all = result.templates().list().size();
+        long dropped = result.templates().list().stream()
+                .filter(template -> template.action() == Template.Action.DROP)
+                .count();
+        int sites = result.sites() + (result.withoutSite() > 0 ? 1 : 0);
+        console.say("learned   " + Figures.count(dropped, "line") + " to drop and "
+                + Figures.count(all - dropped, "other recurring line") + " in "
+                + Figures.count(result.articles(), "article") + " of " + Figures.count(sites, "site"));
+        if (result.omitted() > 0) {
+            console.complain("omitted the " + Figures.count(result.omitted(), "rarest recurring line")
+                    + " to stay within the size limit; split the input by site to include all");
+        }
+        if (result.withoutSite() > 0) {
+            console.complain(Figures.count(result.withoutSite(), "article")
+                    + " without a site or URL counted as one site, whose templates apply to every site");
+        }
     }
 
     static void requireVersion(String version) throws IOException {

@@ -1,5 +1,6 @@
 package org.parasift.spark;
 
+import java.io.ByteArrayOutputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +25,7 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.io.TemplateFile;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -32,7 +34,8 @@ import org.parasift.train.corpus.InputException;
  * <pre>
  * OUT/part-00000.json        the output; complete files only
  * OUT/_SUCCESS               when all is done
- * OUT/_model.psm             the model, if it has site memory
+ * OUT/_model.psm             the model, if it has learned from the corpus
+ * OUT/_templates.csv         the templates of that model
  * OUT/_parasift/plan         what the run reads, and how; must be the same when it is continued
  * OUT/_parasift/work/0       what Spark writes of a batch
  * OUT/_parasift/done/0       the batch is complete, with its counts
@@ -47,6 +50,7 @@ record CorpusOutput(Path folder, FileSystem files) {
     private static final String SUCCESS = "_SUCCESS";
     private static final String COUNTS = "_counts";
     private static final String MODEL = "_model.psm";
+    private static final String TEMPLATES = "_templates.csv";
 
     /** Matches a partition number, a piece number and the suffix. */
     private static final Pattern PART = Pattern.compile("part-([0-9]+)-[0-9a-f-]{36}[-.]c([0-9]+)(?:-[^.]*)?(\\..*)");
@@ -131,8 +135,14 @@ record CorpusOutput(Path folder, FileSystem files) {
         }
     }
 
-    /** Stores the model that classifies the corpus. It is kept for use on the command line. */
+    /** Stores the model that classifies the corpus, and its templates. Both are kept for use on the command line. */
     void model(Model model) throws IOException {
+        // The model comes last, because a resumed run that finds it does not learn again.
+        if (model.supportsTemplates()) {
+            ByteArrayOutputStream table = new ByteArrayOutputStream();
+            TemplateFile.write(model.templates(), table);
+            write(new Path(folder, TEMPLATES), table.toByteArray());
+        }
         write(new Path(folder, MODEL), SharedModel.bytes(model));
     }
 

@@ -28,7 +28,6 @@ import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.CollectionAccumulator;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.features.LineMemory;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.write.Rescue;
@@ -80,10 +79,11 @@ final class CorpusRun {
      * Classifies all files, skipping batches that an interrupted run finished.
      *
      * @param size the slice size in bytes
-     * @param siteMemory whether to first find the lines that recur on each site, as evidence of spam
+     * @param learning learns from the whole corpus before it is classified, or null to use the model as it is
      * @param command the inputs, options and model on one line, which must match to resume
      */
-    TaskReport run(List<CorpusFile> files, long size, boolean siteMemory, String command) throws IOException {
+    TaskReport run(List<CorpusFile> files, long size, @Nullable SiteLearning learning, String command)
+            throws IOException {
         boolean parquet = CorpusFile.areParquet(files, context.hadoopConfiguration());
         boolean lines = !parquet && options.format().orElse(Format.JSONL) == Format.JSONL;
         Map<String, List<Slice>> cuts = lines ? LineCuts.cut(files, size, reader, context) : Map.of();
@@ -96,8 +96,8 @@ final class CorpusRun {
         }
         int many = Integer.parseInt(plan[2]);
         StructType columns = (StructType) DataType.fromJson(plan[3]);
-        if (siteMemory) {
-            model = model.value().with(remembering(slices, columns, tables), spark);
+        if (learning != null) {
+            model = model.value().with(learned(learning, slices, columns, tables), spark);
         }
         List<Callable<TaskReport>> batches = new ArrayList<>();
         for (int first = 0; first < slices.size(); first += many) {
@@ -151,24 +151,23 @@ final class CorpusRun {
         }
     }
 
-    /** Returns the model with the corpus's recurring lines, reusing that of an interrupted run. */
-    private Model remembering(List<Slice> slices, StructType columns, @Nullable ParquetCorpus tables)
+    /** Returns the model with what it has learned from the corpus, reusing that of an interrupted run. */
+    private Model learned(SiteLearning learning, List<Slice> slices, StructType columns, @Nullable ParquetCorpus tables)
             throws IOException {
-        Optional<Model> left = output.model();
-        if (left.isPresent()) {
-            return left.get();
+        Optional<Model> stored = output.model();
+        if (stored.isPresent()) {
+            return stored.get();
         }
-        Model plain = model.value().classifier().model();
-        LineMemory recurring = tables != null
-                ? tables.reading(() -> SiteLines.recurring(tables.lines(slices, columns, model), plain))
-                : SiteLines.recurring(
-                        spark.createDataFrame(
-                                context.parallelize(slices, slices.size()).flatMap(RecordRows.lines(reader, model)),
-                                SiteLines.COLUMNS),
-                        plain);
-        Model remembering = plain.with(plain.knowledge().adding(recurring));
-        output.model(remembering);
-        return remembering;
+        Model learned = tables != null
+                ? tables.reading(() -> learning.learn(tables.scan(slices, columns), model, context))
+                : learning.learn(scan(slices), model, context);
+        output.model(learned);
+        return learned;
+    }
+
+    private ArticleScan scan(List<Slice> slices) {
+        return (schema, mapper) -> spark.createDataFrame(
+                context.parallelize(slices, slices.size()).flatMap(RecordRows.mapped(reader, mapper)), schema);
     }
 
     /** Describes the run: a heading, the command, the slices per batch and the input columns. */

@@ -6,15 +6,19 @@ import java.util.UUID;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.ml.Transformer;
 import org.apache.spark.ml.param.BooleanParam;
+import org.apache.spark.ml.param.DoubleParam;
 import org.apache.spark.ml.param.Param;
 import org.apache.spark.ml.param.ParamMap;
+import org.apache.spark.ml.param.ParamValidators;
 import org.apache.spark.ml.util.DefaultParamsReader;
 import org.apache.spark.ml.util.DefaultParamsWritable;
 import org.apache.spark.ml.util.MLReader;
+import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.functions;
+import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -33,6 +37,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private final Param<String> model;
     private final BooleanParam textOnly;
     private final BooleanParam bodyOnly;
+    private final Param<String> templates;
+    private final Param<String> siteCol;
+    private final DoubleParam dropThreshold;
 
     /** Creates a stage that reads {@code text}, writes {@code parasift} and uses the built-in models. */
     public ParagraphTransformer() {
@@ -49,6 +56,16 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         this.textOnly = new BooleanParam(uid, "textOnly", "whether to ignore the markup of web pages");
         this.bodyOnly =
                 new BooleanParam(uid, "bodyOnly", "whether to drop the headline, standfirst and captions of web pages");
+        this.templates =
+                new Param<>(uid, "templates", "template file on the driver or any Hadoop path; empty for none");
+        this.siteCol = new Param<>(uid, "siteCol", "input column containing the site's name or URL; empty for none");
+        this.dropThreshold = new DoubleParam(
+                uid,
+                "dropThreshold",
+                "spam probability at which a paragraph is dropped; unset for the model's",
+                ParamValidators.inRange(0, 1));
+        setDefault(templates, "");
+        setDefault(siteCol, "");
         setDefault(textOnly, false);
         setDefault(bodyOnly, false);
         setDefault(inputCol, "text");
@@ -121,16 +138,64 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
+    /** Returns the template file parameter. */
+    public Param<String> templates() {
+        return templates;
+    }
+
+    /** Returns the site column parameter. */
+    public Param<String> siteCol() {
+        return siteCol;
+    }
+
+    /** Returns the drop threshold parameter. */
+    public DoubleParam dropThreshold() {
+        return dropThreshold;
+    }
+
+    /** Sets the site templates to add to the model: a file on the driver, or any Hadoop path. */
+    public ParagraphTransformer setTemplates(String file) {
+        set(templates, file);
+        return this;
+    }
+
+    /** Sets the column with each text's site or URL. Without one, a web page uses the URL that it declares. */
+    public ParagraphTransformer setSiteCol(String column) {
+        set(siteCol, column);
+        return this;
+    }
+
+    /** Sets the spam probability at or above which a paragraph is dropped. */
+    public ParagraphTransformer setDropThreshold(double probability) {
+        set(dropThreshold, probability);
+        return this;
+    }
+
+    /** Registers the {@link SqlFunctions} with the current model, templates and other settings of this stage. */
+    public void registerFunctions(SparkSession spark) {
+        SqlFunctions.register(spark, broadcast(spark));
+    }
+
     @Override
     public Dataset<Row> transform(Dataset<?> texts) {
-        Model read = readModel(texts.sparkSession());
+        Column text = functions.col(getOrDefault(inputCol));
+        Column site = getOrDefault(siteCol).isEmpty()
+                ? functions.lit("")
+                : functions.col(getOrDefault(siteCol)).cast(DataTypes.StringType);
+        return texts.withColumn(
+                getOrDefault(outputCol),
+                SqlFunctions.resultsFunction(broadcast(texts.sparkSession())).apply(text, site));
+    }
+
+    private Broadcast<SharedModel> broadcast(SparkSession spark) {
+        Model read = withTemplates(readModel(spark), spark);
+        if (isDefined(dropThreshold)) {
+            read = read.withDropThreshold((Double) getOrDefault(dropThreshold));
+        }
         MarkupChoice pages = (getOrDefault(model).isEmpty() || read.usesMarkup()) && !(Boolean) getOrDefault(textOnly)
                 ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
                 : MarkupChoice.TEXT_ONLY;
-        Broadcast<SharedModel> shared = SharedModel.of(read, pages, texts.sparkSession());
-        return texts.withColumn(
-                getOrDefault(outputCol),
-                SqlFunctions.resultsFunction(shared).apply(functions.col(getOrDefault(inputCol))));
+        return SharedModel.of(read, pages, spark);
     }
 
     private Model readModel(SparkSession spark) {
@@ -142,9 +207,21 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         }
     }
 
+    private Model withTemplates(Model read, SparkSession spark) {
+        String file = getOrDefault(templates);
+        try {
+            return file.isEmpty() ? read : SharedModel.withTemplates(read, file, spark);
+        } catch (IOException e) {
+            throw new UncheckedIOException(file, e);
+        }
+    }
+
     @Override
     public StructType transformSchema(StructType schema) {
         schema.fieldIndex(getOrDefault(inputCol));
+        if (!getOrDefault(siteCol).isEmpty()) {
+            schema.fieldIndex(getOrDefault(siteCol));
+        }
         return schema.add(getOrDefault(outputCol), RowClassifier.COLUMNS);
     }
 

@@ -175,12 +175,14 @@ final class ParquetCorpus {
         return union(classified);
     }
 
-    /** The lines of the articles of some files, with the columns of {@link SiteLines}. */
-    Dataset<Row> lines(List<Slice> slices, StructType all, Broadcast<SharedModel> model) {
-        List<Dataset<Row>> lines = new ArrayList<>();
-        tables(slices, all)
-                .forEach((types, rows) -> lines.add(rowMapper(all, types).lines(rows, model)));
-        return union(lines);
+    /** Returns a scan of the articles in some files. Use it within {@link #reading}. */
+    ArticleScan scan(List<Slice> slices, StructType all) {
+        return (schema, mapper) -> {
+            List<Dataset<Row>> mapped = new ArrayList<>();
+            tables(slices, all)
+                    .forEach((types, rows) -> mapped.add(rowMapper(all, types).mapped(rows, schema, mapper)));
+            return union(mapped);
+        };
     }
 
     private ParquetRows rowMapper(StructType all, StructType types) {

@@ -89,15 +89,13 @@ final class ParquetRows implements Serializable {
         return table.mapPartitions(classify, Encoders.row(result));
     }
 
-    /** Returns the lines of the articles, with the columns of {@link SiteLines}. */
-    Dataset<Row> lines(Dataset<Row> table, Broadcast<SharedModel> model) {
-        MapPartitionsFunction<Row, Row> lines = rows -> {
+    /** Returns the rows that a mapper derives from the articles. */
+    Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.Mapper mapper) {
+        MapPartitionsFunction<Row, Row> map = rows -> {
             WrittenText texts = new WrittenText(recordOptions(), new Notices());
-            return SiteLines.of(
-                    SliceReader.stream(rows).map(row -> document(row, texts)),
-                    model.value().classifier().model());
+            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts)));
         };
-        return table.mapPartitions(lines, Encoders.row(SiteLines.COLUMNS));
+        return table.mapPartitions(map, Encoders.row(schema));
     }
 
     private Object[] others(Row row) {

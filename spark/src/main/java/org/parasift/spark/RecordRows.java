@@ -38,11 +38,9 @@ final class RecordRows {
         };
     }
 
-    /** Yields the lines of a slice's articles, with the columns of {@link SiteLines}. */
-    static FlatMapFunction<Slice, Row> lines(SliceReader reader, Broadcast<SharedModel> model) {
-        return slice -> SiteLines.of(
-                SliceReader.stream(reader.records(slice)),
-                model.value().classifier().model());
+    /** Yields the rows that a mapper derives from a slice's articles. */
+    static FlatMapFunction<Slice, Row> mapped(SliceReader reader, ArticleScan.Mapper mapper) {
+        return slice -> mapper.rowsOfRecords(SliceReader.stream(reader.records(slice)));
     }
 
     /** Returns the JSON objects for schema inference. A table yields only its first row, since all values are strings. */

@@ -16,6 +16,8 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.io.TemplateFile;
 import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.write.Rescue;
 
@@ -41,11 +43,22 @@ final class SharedModel implements Serializable {
         if (local.exists()) {
             return ModelFile.read(local.toPath());
         }
-        Path path = new Path(name);
-        try (InputStream in =
-                path.getFileSystem(spark.sparkContext().hadoopConfiguration()).open(path)) {
+        try (InputStream in = open(name, spark)) {
             return ModelFile.read(in);
         }
+    }
+
+    /** Adds the templates in a file to those of a model. The file is found as in {@link #read}. */
+    static Model withTemplates(Model model, String name, SparkSession spark) throws IOException {
+        File local = new File(name);
+        SiteTemplates added =
+                local.exists() ? TemplateFile.read(local.toPath()) : TemplateFile.read(open(name, spark), name);
+        return model.withTemplates(model.templates().plus(added));
+    }
+
+    private static InputStream open(String name, SparkSession spark) throws IOException {
+        Path path = new Path(name);
+        return path.getFileSystem(spark.sparkContext().hadoopConfiguration()).open(path);
     }
 
     /** Broadcasts another text model with the same settings. */

@@ -1,13 +1,17 @@
 package org.parasift.spark;
 
+import java.util.Objects;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
 import org.apache.spark.sql.SparkSession;
+import org.apache.spark.sql.UDFRegistration;
 import org.apache.spark.sql.api.java.UDF1;
+import org.apache.spark.sql.api.java.UDF2;
 import org.apache.spark.sql.expressions.UserDefinedFunction;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
@@ -23,6 +27,9 @@ import org.parasift.io.internal.markup.MarkupChoice;
  * </pre>
  *
  * <p>The last two return null for null and fail the query for an oversized text; the first reports both in its status.
+ *
+ * <p>Each has a variant, such as {@code parasift_clean_on_site(text, site)}, that also takes the name or URL of the site whose
+ * templates apply. {@link ParagraphTransformer#registerFunctions} registers the functions with a template file.
  */
 public final class SqlFunctions {
     private SqlFunctions() {}
@@ -37,31 +44,49 @@ public final class SqlFunctions {
         register(spark, SharedModel.of(model, MarkupChoice.TEXT_ONLY, spark));
     }
 
-    private static void register(SparkSession spark, Broadcast<SharedModel> shared) {
-        UDF1<String, Row[]> classify = text -> text == null ? null : RowClassifier.paragraphs(clean(shared, text));
-        UDF1<String, String> clean =
-                text -> text == null ? null : clean(shared, text).text();
-        spark.udf().register("parasift_judge", resultsFunction(shared));
-        spark.udf().register("parasift_classify", classify, RowClassifier.PARAGRAPHS);
-        spark.udf().register("parasift_clean", clean, DataTypes.StringType);
+    /** Spark allows one number of arguments per name, so the variants with a site have their own names. */
+    static void register(SparkSession spark, Broadcast<SharedModel> shared) {
+        UDF2<String, String, Row> judge = judge(shared);
+        UDF2<String, String, Row[]> classify =
+                (text, site) -> text == null ? null : RowClassifier.paragraphs(clean(shared, text, site));
+        UDF2<String, String, String> clean =
+                (text, site) -> text == null ? null : clean(shared, text, site).text();
+        UDFRegistration udfs = spark.udf();
+        udfs.register("parasift_judge", evaluatedOnce(functions.udf(withoutSite(judge), RowClassifier.COLUMNS)));
+        udfs.register("parasift_classify", withoutSite(classify), RowClassifier.PARAGRAPHS);
+        udfs.register("parasift_clean", withoutSite(clean), DataTypes.StringType);
+        udfs.register("parasift_judge_on_site", resultsFunction(shared));
+        udfs.register("parasift_classify_on_site", classify, RowClassifier.PARAGRAPHS);
+        udfs.register("parasift_clean_on_site", clean, DataTypes.StringType);
     }
 
-    /** Returns a function from a text to the columns of {@link RowClassifier}. */
+    /** Returns a function from a text and its site to the columns of {@link RowClassifier}. */
     static UserDefinedFunction resultsFunction(Broadcast<SharedModel> shared) {
-        UDF1<String, Row> results = text -> RowFactory.create(rows(shared).classify(text));
-        // Otherwise Spark may classify once for each selected field.
-        return functions.udf(results, RowClassifier.COLUMNS).asNondeterministic();
+        return evaluatedOnce(functions.udf(judge(shared), RowClassifier.COLUMNS));
     }
 
-    private static RowClassifier rows(Broadcast<SharedModel> shared) {
-        return new RowClassifier(shared.value().cleaner());
+    /** Keeps Spark from classifying once for each selected field of a struct. */
+    private static UserDefinedFunction evaluatedOnce(UserDefinedFunction function) {
+        return function.asNondeterministic();
     }
 
-    private static CleanedArticle clean(Broadcast<SharedModel> shared, String text) {
+    private static <T> UDF1<String, T> withoutSite(UDF2<String, String, T> function) {
+        return text -> function.call(text, "");
+    }
+
+    private static UDF2<String, String, Row> judge(Broadcast<SharedModel> shared) {
+        return (text, site) -> RowFactory.create(rows(shared, site).classify(text));
+    }
+
+    private static RowClassifier rows(Broadcast<SharedModel> shared, @Nullable String site) {
+        return new RowClassifier(shared.value().cleaner().forSite(() -> Objects.requireNonNullElse(site, "")));
+    }
+
+    private static CleanedArticle clean(Broadcast<SharedModel> shared, String text, @Nullable String site) {
         if (text.length() > RowClassifier.LARGEST) {
             throw new IllegalArgumentException(
                     RowClassifier.tooLong(text) + "; parasift_judge(text) gives such a text a status");
         }
-        return rows(shared).clean(text);
+        return rows(shared, site).clean(text);
     }
 }

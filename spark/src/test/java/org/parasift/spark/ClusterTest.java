@@ -196,7 +196,15 @@ class ClusterTest {
         Path in = new GeneratedArticles(3).write(folder.resolve("a.jsonl"), 60);
         Path model = folder.resolve("model.psm");
         ModelFile.write(ParagraphClassifier.builtIn().model().anySubject(), model);
-        assertThat(Local.spark(in, folder.resolve("local"), "--to", "jsonl", "--part-size", "16k", "--any-subject")
+        assertThat(Local.spark(
+                                in,
+                                folder.resolve("local"),
+                                "--to",
+                                "jsonl",
+                                "--part-size",
+                                "16k",
+                                "--any-subject",
+                                "--learn-templates")
                         .code())
                 .isZero();
         Files.createDirectories(folder.resolve("jars"));
@@ -218,6 +226,7 @@ class ClusterTest {
                 folder.resolve("cluster").toString(),
                 "--to=jsonl",
                 "--part-size=16k",
+                "--learn-templates",
                 "--model=" + model.toUri());
         driver.environment()
                 .putAll(Map.of(
@@ -241,6 +250,9 @@ class ClusterTest {
         assertThat(Local.lines(folder.resolve("cluster")))
                 .hasSize(60)
                 .isEqualTo(Local.lines(folder.resolve("local")).toList());
+        assertThat(Files.readAllLines(folder.resolve("cluster/_templates.csv")))
+                .hasSizeGreaterThan(1)
+                .isEqualTo(Files.readAllLines(folder.resolve("local/_templates.csv")));
     }
 
     @Test

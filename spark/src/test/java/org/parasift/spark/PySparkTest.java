@@ -10,17 +10,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.Template;
 import org.parasift.cli.Parasift;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.io.ArticleIO;
+import org.parasift.io.TemplateFile;
 import org.parasift.text.Article;
 import org.parasift.train.TrainRun;
 
@@ -35,6 +38,8 @@ class PySparkTest {
             TrainRun.class,
             ArticleIO.class,
             org.jsoup.Jsoup.class,
+            org.apache.commons.csv.CSVFormat.class,
+            org.brotli.dec.BrotliInputStream.class,
             ParagraphClassifier.class,
             FeatureRecipe.class,
             Article.class);
@@ -47,9 +52,11 @@ class PySparkTest {
         assumeTrue(
                 System.getenv("CI") != null || run("-c", "import pyspark") == 0,
                 "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
-        Matcher program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")));
-        assertThat(program.find()).isTrue();
+        String program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")))
+                .results()
+                .map(block -> block.group(1))
+                .collect(Collectors.joining());
         String jars = MODULES.stream()
                 .map(module -> module.getProtectionDomain().getCodeSource().getLocation())
                 .map(place -> Path.of(URI.create(place.toString())).toString())
@@ -57,21 +64,27 @@ class PySparkTest {
                 .collect(Collectors.joining(File.pathSeparator));
         Path articles = Files.createDirectory(folder.resolve("articles"));
         Files.copy(Local.PROJECT.resolve("seeds/001_2224c2a5299d7cdb.txt"), articles.resolve("a.txt"));
+        String expected = Local.parasift("clean", articles.resolve("a.txt")).out();
+        String line =
+                expected.lines().max(Comparator.comparingInt(String::length)).orElseThrow();
+        TemplateFile.write(
+                SiteTemplates.of(List.of(Template.of("example.com", line, Template.Action.DROP))),
+                folder.resolve("templates.csv"));
         Path script = Files.writeString(
                 folder.resolve("program.py"),
-                program.group(1)
-                                .replace(
-                                        ".config(\"spark.jars\", \"parasift-spark.jar\")",
-                                        ".config(\"spark.driver.extraClassPath\", '" + jars + "')"
-                                                + ".config(\"spark.driver.bindAddress\", \"127.0.0.1\")"
-                                                + ".config(\"spark.driver.host\", \"127.0.0.1\")"
-                                                + ".config(\"spark.ui.enabled\", \"false\").master(\"local[1]\")")
+                program.replace(
+                                ".config(\"spark.jars\", \"parasift-spark.jar\")",
+                                ".config(\"spark.driver.extraClassPath\", '" + jars + "')"
+                                        + ".config(\"spark.driver.bindAddress\", \"127.0.0.1\")"
+                                        + ".config(\"spark.driver.host\", \"127.0.0.1\")"
+                                        + ".config(\"spark.ui.enabled\", \"false\").master(\"local[1]\")")
                         + "\nopen('cleaned.txt', 'w', newline='').write(cleaned.first()[0])\n"
+                        + "open('on-site.txt', 'w', newline='').write(on_site.first()[0])\n"
                         + "open('classified.txt', 'w', newline='').write(classified.first().parasift.cleaned)\n");
         assertThat(run(script.toString()))
                 .as(Files.readString(folder.resolve("log")))
                 .isZero();
-        String expected = Local.parasift("clean", articles.resolve("a.txt")).out();
+        assertThat(folder.resolve("on-site.txt")).content().isNotBlank().doesNotContain(line);
         assertThat(folder.resolve("cleaned.txt")).hasContent(expected);
         assertThat(folder.resolve("classified.txt")).hasContent(expected);
     }

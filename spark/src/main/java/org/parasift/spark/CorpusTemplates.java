@@ -1,0 +1,151 @@
+package org.parasift.spark;
+
+import static org.apache.spark.sql.functions.col;
+import static org.apache.spark.sql.functions.count;
+import static org.apache.spark.sql.functions.count_distinct;
+import static org.apache.spark.sql.functions.count_if;
+import static org.apache.spark.sql.functions.not;
+import static org.apache.spark.sql.functions.when;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.broadcast.Broadcast;
+import org.apache.spark.sql.Column;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
+import org.apache.spark.storage.StorageLevel;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.classify.SiteTemplates;
+import org.parasift.classify.TemplateLearner;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.template.ArticleLines;
+import org.parasift.classify.internal.template.Candidates;
+import org.parasift.classify.internal.template.ExampleArticles;
+import org.parasift.classify.internal.template.Observation;
+import org.parasift.classify.internal.template.TemplateModel;
+import org.parasift.io.document.Document;
+import org.parasift.text.Article;
+
+/**
+ * Learns site templates on Spark, with the same result as {@link TemplateLearner}. The executors count the lines and
+ * classify the example articles. The driver holds the {@link Candidates}, whose size is bounded, and decides.
+ */
+final class CorpusTemplates {
+    /** The driver fetches about this many rows at a time. A row holds at most one line. */
+    private static final int ROWS_PER_FETCH = 20_000;
+
+    /** The components of an {@link Observation}. */
+    private static final StructType OBSERVATIONS = new StructType()
+            .add("key", DataTypes.LongType)
+            .add("article", DataTypes.LongType)
+            .add("line", DataTypes.StringType)
+            .add("score", DataTypes.DoubleType)
+            .add("otherLanguage", DataTypes.BooleanType)
+            .add("overlap", DataTypes.DoubleType)
+            .add("nameOverlap", DataTypes.DoubleType)
+            .add("beforeProse", DataTypes.BooleanType);
+
+    private CorpusTemplates() {}
+
+    /** Reads the corpus twice. The result's totals leave out articles without any words. */
+    static TemplateLearner.Result learn(ArticleScan corpus, Broadcast<SharedModel> model, JavaSparkContext context) {
+        Candidates candidates = new Candidates();
+        Row totals = countLines(corpus, candidates);
+        ExampleArticles examples = candidates.exampleArticles();
+        if (!examples.isEmpty()) {
+            Broadcast<ExampleArticles> shared = context.broadcast(examples);
+            Dataset<Row> observations =
+                    corpus.map(OBSERVATIONS, articles -> observe(articles, shared.value(), model.value()));
+            fetch(observations, row -> candidates.observe(observation(row)));
+            shared.unpersist();
+        }
+        return new TemplateLearner.Result(
+                SiteTemplates.of(candidates.decide(TemplateModel.builtIn())),
+                totals.getLong(0),
+                Math.toIntExact(totals.getLong(1)),
+                totals.getLong(2),
+                candidates.omitted());
+    }
+
+    /** Adds the recurring lines to the candidates. Returns the numbers of articles, sites and articles without a site. */
+    private static Row countLines(ArticleScan corpus, Candidates candidates) {
+        Dataset<Row> lines = corpus.map(
+                LineAggregation.LINES,
+                articles -> articles.flatMap(
+                        text -> LineAggregation.rows(ArticleLines.of(text.templateSite(), text.article()))));
+        lines.persist(StorageLevel.DISK_ONLY());
+        try {
+            Column unnamed = col("site").equalTo("");
+            Row totals = lines.where(col("opensArticle"))
+                    .agg(count("*"), count_distinct(when(not(unnamed), col("site"))), count_if(unnamed))
+                    .first();
+            fetch(LineAggregation.recurring(lines), row -> candidates.add(LineAggregation.counts(row)));
+            return totals;
+        } finally {
+            lines.unpersist();
+        }
+    }
+
+    private static Stream<Row> observe(Stream<Document.Text> articles, ExampleArticles examples, SharedModel model) {
+        ParagraphClassifier classifier =
+                model.classifier().withTemplates(SiteTemplates.NONE).anyTopic();
+        return articles.filter(text -> examples.contains(text.templateSite(), text.article()))
+                .flatMap(text -> observe(text, examples, classifier).stream())
+                .map(CorpusTemplates::row);
+    }
+
+    private static List<Observation> observe(
+            Document.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
+        String site = text.templateSite();
+        Article article = text.article();
+        // With --whole, the article does not have the paragraphs of its page.
+        ParagraphClassifier own = text.origin()
+                .page()
+                .filter(page -> page.article().paragraphs().equals(article.paragraphs()))
+                .map(classifier::forPage)
+                .orElse(classifier);
+        List<Verdict> verdicts = own.forSite(() -> site).classify(article);
+        return examples.observe(
+                site, article, verdicts, classifier.model().policy().dropLabel());
+    }
+
+    private static Row row(Observation seen) {
+        return RowFactory.create(
+                seen.key(),
+                seen.article(),
+                seen.line(),
+                seen.score(),
+                seen.otherLanguage(),
+                seen.overlap(),
+                seen.nameOverlap(),
+                seen.beforeProse());
+    }
+
+    private static Observation observation(Row row) {
+        return new Observation(
+                row.getLong(0),
+                row.getLong(1),
+                row.getString(2),
+                row.getDouble(3),
+                row.getBoolean(4),
+                row.getDouble(5),
+                row.getDouble(6),
+                row.getBoolean(7));
+    }
+
+    /** Computes the rows in parallel, and then streams them to the driver in partitions of a bounded size. */
+    private static void fetch(Dataset<Row> rows, Consumer<Row> action) {
+        rows.persist(StorageLevel.DISK_ONLY());
+        try {
+            int partitions = Math.toIntExact(1 + rows.count() / ROWS_PER_FETCH);
+            rows.repartition(partitions).toLocalIterator().forEachRemaining(action);
+        } finally {
+            rows.unpersist();
+        }
+    }
+}

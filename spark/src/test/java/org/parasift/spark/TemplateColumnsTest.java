@@ -1,0 +1,86 @@
+package org.parasift.spark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Encoders;
+import org.apache.spark.sql.Row;
+import org.apache.spark.sql.RowFactory;
+import org.apache.spark.sql.types.StructType;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests templates and the drop threshold in the pipeline stage and the SQL functions. */
+class TemplateColumnsTest {
+    /** The model alone keeps this line, so only a template removes it. */
+    private static final String LAST_LINE =
+            "NATO allies will discuss military aid and new sanctions against Moscow at a summit next week.";
+
+    private static final String TEXT =
+            "Russia and Ukraine exchanged 200 prisoners of war on Friday after talks in Istanbul, both governments said.\n"
+                    + "The swap was mediated by Turkey, whose foreign minister urged both sides to agree on a ceasefire.\n"
+                    + LAST_LINE;
+
+    @TempDir
+    Path folder;
+
+    /** Returns a text on the template's site, on another site and without a site, and a page that declares the site. */
+    private static Dataset<Row> articles() {
+        return Local.SPARK.createDataFrame(
+                List.of(
+                        RowFactory.create(TEXT, "https://www.a.example/1"),
+                        RowFactory.create(TEXT, "b.example"),
+                        RowFactory.create(TEXT, null),
+                        RowFactory.create(SiteCorpus.page("https://a.example/2", TEXT), null)),
+                StructType.fromDDL("text string, url string"));
+    }
+
+    private ParagraphTransformer stage() throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("t.csv"), "site,line,decision\na.example," + LAST_LINE + ",drop\n");
+        return new ParagraphTransformer().setTemplates(file.toUri().toString());
+    }
+
+    private static List<Boolean> values(Dataset<Row> rows, String expression) {
+        return rows.selectExpr(expression).as(Encoders.BOOLEAN()).collectAsList();
+    }
+
+    @Test
+    void aSavedStageAppliesTheTemplatesOfEachSite() throws IOException {
+        String saved = folder.resolve("stage").toString();
+        stage().setSiteCol("url").setDropThreshold(0.99).save(saved);
+        ParagraphTransformer loaded = ParagraphTransformer.read().load(saved);
+
+        assertThat(loaded.getOrDefault(loaded.dropThreshold())).isEqualTo(0.99);
+        assertThat(values(loaded.transform(articles()), "contains(parasift.cleaned, 'NATO')"))
+                .containsExactly(false, true, true, false);
+    }
+
+    @Test
+    void theFunctionsOfAStageTakeASite() throws IOException {
+        stage().registerFunctions(Local.SPARK);
+        for (String keepsLine : List.of(
+                "contains(parasift_clean_on_site(text, url), 'NATO')",
+                "contains(parasift_judge_on_site(text, url).cleaned, 'NATO')",
+                "element_at(parasift_classify_on_site(text, url), -1).decision != 'DROP'")) {
+            assertThat(values(articles(), keepsLine)).as(keepsLine).containsExactly(false, true, true, false);
+        }
+        assertThat(values(articles(), "contains(parasift_clean(text), 'NATO')"))
+                .containsExactly(true, true, true, false);
+    }
+
+    @Test
+    void theDropThresholdAppliesAndIsValidated() {
+        Dataset<Row> text = articles().limit(1);
+        ParagraphTransformer stage = new ParagraphTransformer();
+        assertThat(values(stage.transform(text), "parasift.removed = 0")).containsExactly(true);
+        assertThat(values(stage.setDropThreshold(0).transform(text), "parasift.removed = 3"))
+                .containsExactly(true);
+        assertThatThrownBy(() -> stage.setDropThreshold(2)).hasMessageContaining("dropThreshold");
+    }
+}
