@@ -205,13 +205,15 @@ def test_the_first_example_of_the_guide_keeps_an_article_on_any_topic(capsys):
 def test_the_examples_of_the_guide_run(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     articles = pandas.DataFrame({"id": ["a", "b"], "title": ["Talks", "Cup"], "text": [SCRAPED, FOOTBALL]})
+    articles["url"] = "https://example.com/" + articles["id"]
     articles.to_csv("articles.csv")
     texts = about("sport", "sport", "sport", count=10) + about("food", "space", "food", count=10)
     pandas.DataFrame({"text": texts, "section": ["sport"] * 10 + ["other"] * 10}).to_csv("examples.csv")
     os.mkdir("articles")
     articles.to_json("articles/part.jsonl", orient="records", lines=True)
     names = {"text": SCRAPED, "title": "Talks", "html": PAGE.encode(), "texts": [SCRAPED]}
-    exec("\n".join(guide_examples()), names)
+    with pytest.warns(parasift.ParasiftWarning, match="no site has 3 articles"):
+        exec("\n".join(guide_examples()), names)
     assert names["articles"]["clean"].map(lines).tolist() == [lines(TALKS), lines(FOOTBALL)]
     assert names["classifier"].predict([FOOTBALL]).tolist() == ["sport"]
     assert [len(pandas.read_json(next((tmp_path / to).iterdir()), lines=True)) for to in ("clean", "dropped")] == [1, 1]

@@ -7,6 +7,8 @@ Without any_topic=True, an article that is not about geopolitics is emptied.
 The cleaning functions take the arguments of the Cleaner methods of the same name, and any Options.
 Calls with the same options share one Java process.
 
+learn_templates finds the lines that recur on each site of a corpus, for the option templates.
+
 TextClassifier and train_topic train models on your own texts.
 """
 
@@ -28,7 +30,8 @@ from ._errors import (
 )
 from ._options import Options
 from ._results import Cleaned, Paragraph, Span
-from ._training import TrainedTopic, train_topic
+from ._templates import Template, Templates
+from ._training import TrainedTopic, learn_templates, train_topic
 
 if TYPE_CHECKING:
     from typing_extensions import Unpack
@@ -47,6 +50,8 @@ __all__ = [
     "ProcessError",
     "RecordError",
     "Span",
+    "Template",
+    "Templates",
     "TextClassifier",
     "TrainedTopic",
     "classify",
@@ -55,6 +60,7 @@ __all__ = [
     "clean_column",
     "clean_html",
     "clean_many",
+    "learn_templates",
     "train_topic",
 ]
 

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING, Any, Literal
 
 from . import _batches, _columns, _process, _records
 from ._errors import OffTopicWarning, RecordError, warn
-from ._options import Options, arguments, has_topic_option, model_times
+from ._options import Options, arguments, file_times, has_topic_option, template_content
 from ._records import Request
 from ._results import Cleaned, Paragraph
 
@@ -32,14 +32,14 @@ class Cleaner:
     _has_topic_option = False  # for pickles of version 0.3
 
     def __init__(self, **options: Unpack[Options]) -> None:
-        self._process = _process.Process(arguments(options), model_times(options))
+        self._process = _process.Process(arguments(options), file_times(options), templates=template_content(options))
         self._has_topic_option = has_topic_option(options)
 
     def clean(self, text: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
         """Removes boilerplate from an article with one paragraph per line.
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
-        The title is evidence of the topic. The site, a name or URL, is for adapted models.
+        The title is evidence of the topic. The site, a name or URL, selects the templates.
         """
         return self._cleaned(text, self._call(Request().encode(text, title, site)))
 
@@ -157,7 +157,7 @@ class Cleaner:
 def shared(options: Options) -> Cleaner:
     """Returns a cleaner that shares its process with other calls with these options."""
     cleaner = Cleaner.__new__(Cleaner)
-    cleaner._process = _process.shared(arguments(options), model_times(options))
+    cleaner._process = _process.shared(arguments(options), file_times(options), template_content(options))
     cleaner._has_topic_option = has_topic_option(options)
     return cleaner
 

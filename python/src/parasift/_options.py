@@ -5,17 +5,20 @@ from collections.abc import Iterable, Mapping
 from typing import TypedDict
 
 from ._records import REQUEST_FIELD
+from ._templates import Templates
 
 
 class Options(TypedDict, total=False):
     """The options of ``parasift clean``, with underscores for hyphens. None means the default.
 
-    By default, articles that are not about geopolitics are emptied. The topic options change that:
+    By default, articles that are not about geopolitics are emptied. The first three options change that.
 
     Attributes:
         any_topic: Whether to keep articles on any topic, and remove only their boilerplate.
         topic_threshold: The topic probability below which an article is emptied.
         keep_articles_with: Phrases that exempt an article from the topic filter.
+        templates: A template file, or the result of learn_templates. Pass each article's site as well.
+        drop_threshold: The spam probability at or above which a paragraph is removed.
     """
 
     model: str | os.PathLike[str] | None
@@ -31,9 +34,11 @@ class Options(TypedDict, total=False):
     text_only: bool
     threads: int | None
     largest_record: int | str | None
+    templates: str | os.PathLike[str] | Templates | None
+    drop_threshold: float | None
 
 
-_FILES = ("model", "markup_model", "vectors")
+_FILES = ("model", "markup_model", "vectors", "templates")
 _SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only")
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
@@ -44,15 +49,17 @@ def arguments(options: Options) -> tuple[str, ...]:
         if name not in Options.__annotations__:
             known = ", ".join(Options.__annotations__)
             raise TypeError(f"unknown option {name!r} (expected one of {known})")
+    if not isinstance(templates := options.get("templates"), str | os.PathLike | Templates | None):
+        raise TypeError(f"templates is a {type(templates).__name__} (expected a path or the result of learn_templates)")
     return ("clean", "-", "--from=jsonl", "--to=jsonl", f"--request-field={REQUEST_FIELD}", *flags(options))
 
 
 def flags(options: Mapping[str, object]) -> list[str]:
-    """Returns a flag for each option that is not None, repeating it for a list."""
+    """Returns a flag for each option that is not None, repeating it for a list. Templates in memory have none."""
     words = []
     for name, value in sorted(options.items()):
         flag = "--" + name.replace("_", "-")
-        if value is None:
+        if value is None or isinstance(value, Templates):
             continue
         if name in _SWITCHES:
             words += [flag] if value else []
@@ -71,8 +78,14 @@ def has_topic_option(options: Options) -> bool:
     return any(options.get(name) is not None for name in _TOPIC_OPTIONS)
 
 
-def model_times(options: Options) -> tuple[float, ...]:
-    """Returns the modification times of the model files that exist."""
-    files = (options.get("model"), options.get("markup_model"))
-    paths = (os.path.expanduser(file) for file in files if file)
+def file_times(options: Options) -> tuple[float, ...]:
+    """Returns the modification times of the model and template files that exist."""
+    files = (options.get("model"), options.get("markup_model"), options.get("templates"))
+    paths = (os.path.expanduser(file) for file in files if isinstance(file, str | os.PathLike))
     return tuple(os.path.getmtime(path) for path in paths if os.path.exists(path))
+
+
+def template_content(options: Options) -> bytes:
+    """Returns the templates that are in memory, as a file's contents, or nothing."""
+    templates = options.get("templates")
+    return templates.content if isinstance(templates, Templates) else b""

@@ -10,7 +10,7 @@ import tempfile
 import threading
 import time
 import weakref
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import cast
 
@@ -29,14 +29,18 @@ class Process:
 
     Args:
         arguments: The command and its options.
-        model_times: The modification times of the model files that the options name.
+        file_times: The modification times of the files that the options name.
         model: The contents of a model file, to pass as ``--model``.
+        templates: The contents of a template file, to pass as ``--templates``.
     """
 
-    def __init__(self, arguments: tuple[str, ...], model_times: tuple[float, ...] = (), model: bytes = b"") -> None:
+    def __init__(
+        self, arguments: tuple[str, ...], file_times: tuple[float, ...] = (), model: bytes = b"", templates: bytes = b""
+    ) -> None:
         self._arguments = arguments
-        self._model_times = model_times
+        self._file_times = file_times
         self._model = model
+        self._templates = templates
         self._lock = threading.Lock()
         self._calling_thread: int | None = None
         self._last_use = 0.0
@@ -81,9 +85,9 @@ class Process:
 
     def __reduce__(self) -> tuple[object, ...]:
         if self._model:
-            return Process, (self._arguments, self._model_times, self._model)
+            return Process, (self._arguments, self._file_times, self._model, self._templates)
         # A pool unpickles its function for every task, which must not start a JVM each time.
-        return shared, (self._arguments, self._model_times)
+        return shared, (self._arguments, self._file_times, self._templates)
 
     def _running_jvm(self) -> "_Jvm":
         if self._jvm is not None and self._jvm.killed:
@@ -91,8 +95,9 @@ class Process:
         if self._jvm is None:
             if self._model:
                 self._close_least_recent_models()
+            files = {"model": self._model, "templates": self._templates}
             with _fork_lock:
-                self._jvm = _Jvm(self._arguments, self._model)
+                self._jvm = _Jvm(self._arguments, {option: content for option, content in files.items() if content})
         return self._jvm
 
     @staticmethod
@@ -118,23 +123,23 @@ class Process:
         self._stop()
 
 
-def shared(arguments: tuple[str, ...], model_times: tuple[float, ...]) -> Process:
-    """Returns a recently used process with these arguments, unless a model file has changed."""
+def shared(arguments: tuple[str, ...], file_times: tuple[float, ...], templates: bytes = b"") -> Process:
+    """Returns a recently used process with these arguments and templates, unless a file has changed."""
     with _fork_lock:
-        return _recent(arguments, model_times)
+        return _recent(arguments, file_times, templates=templates)
 
 
 _recent = functools.lru_cache(maxsize=3)(Process)
 
 
 class _Jvm:
-    def __init__(self, arguments: Sequence[str], model: bytes) -> None:
+    def __init__(self, arguments: Sequence[str], files: Mapping[str, bytes]) -> None:
         self.killed = False
         # These files are deleted at the first answer, because pool workers exit without cleaning up.
         self._startup_files = contextlib.ExitStack()
         with contextlib.ExitStack() as resources:
             resources.enter_context(self._startup_files)
-            command = _java.command(self._write_startup_files(arguments, model))
+            command = _java.command(self._write_startup_files(arguments, files))
             # Unlike a pipe, a file cannot fill up and block the process.
             self._log = resources.enter_context(tempfile.TemporaryFile(buffering=0))
             # In its own session, a warm process survives Ctrl-C at a prompt.
@@ -164,16 +169,16 @@ class _Jvm:
         self.popen.returncode = 0  # prevents the kill
         self._startup_files.pop_all()
 
-    def _write_startup_files(self, arguments: Sequence[str], model: bytes) -> Sequence[str]:
-        """Stores what cannot be passed on the command line, and returns the arguments to pass instead."""
-        if not model and _java.is_portable(arguments):
+    def _write_startup_files(self, arguments: Sequence[str], files: Mapping[str, bytes]) -> Sequence[str]:
+        """Stores the file of each option and any arguments that are not portable, and returns the arguments to pass."""
+        if not files and _java.is_portable(arguments):
             return arguments
         folder = Path(tempfile.mkdtemp(prefix="parasift-"))
         self._startup_files.callback(shutil.rmtree, folder, ignore_errors=True)
-        if model:
-            file = folder / "model.psm"
-            file.write_bytes(model)
-            arguments = [*arguments, f"--model={file}"]
+        for option, content in files.items():
+            file = folder / option
+            file.write_bytes(content)
+            arguments = [*arguments, f"--{option}={file}"]
         return _java.portable(arguments, folder)
 
     def _exchange_batch(self, requests: Sequence[bytes]) -> list[bytes]:

@@ -1,20 +1,22 @@
-"""Runs the commands that train and inspect models."""
+"""Runs the commands that learn templates, and that train and inspect models."""
 
 import json
 import os
 import re
 import subprocess
 import tempfile
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Any
 
-from . import _batches, _java, _labels, _records
+from . import _batches, _columns, _java, _labels, _records
 from ._errors import ProcessError, RecordError, warn
 from ._options import flags
+from ._templates import Templates
 
 _PROGRESS = re.compile(r"^ *\d+ %.*\n", re.MULTILINE)
+_WARNING = re.compile(r"^parasift: (.*)", re.MULTILINE)
 _SKIPPED = re.compile(r"^parasift: (.*\bskipped)\b", re.MULTILINE)
 
 
@@ -65,6 +67,65 @@ class TrainedTopic:
 
     def __fspath__(self) -> str:
         return str(self.path)
+
+
+def learn_templates(
+    texts: Iterable[str | None],
+    sites: Iterable[str | None] | None = None,
+    *,
+    html: bool = False,
+    model: str | os.PathLike[str] | None = None,
+    markup_model: str | os.PathLike[str] | None = None,
+    text_only: bool = False,
+    threads: int | None = None,
+    largest_record: int | str | None = None,
+) -> Templates:
+    """Finds the lines that recur on each site, and decides which of them are boilerplate. It needs no labels.
+
+    Args:
+        texts: Whole articles in any language. They are read once, into a temporary file.
+        sites: The site or URL of each article. By default, a web page has the URL that it declares, and
+            all other articles count as one site.
+        html: Whether the texts are web pages.
+        model: The model that will apply the templates; the built-in one by default.
+        markup_model: The model for web pages; the built-in one by default.
+        text_only: Whether to ignore the markup of web pages.
+        threads: The number of threads.
+        largest_record: The size above which an article is skipped, with a warning.
+    """
+    options = {
+        "model": model,
+        "markup_model": markup_model,
+        "text_only": text_only,
+        "threads": threads,
+        "largest_record": largest_record,
+    }
+    with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
+        corpus, table = Path(folder, "articles.jsonl"), Path(folder, "templates.csv")
+        with corpus.open("wb") as file:
+            file.writelines(_articles(texts, _columns.aligned(sites, texts), html))
+        output = _run(["templates", str(corpus), "--lenient", f"--output={table}", *flags(options)])
+        templates = Templates(table.read_bytes())
+    for message in _WARNING.findall(output.stderr):
+        expected = "HTML converted to text" in message or (sites is None and "without a site" in message)
+        if not expected:
+            warn(_with_positions(message, str(corpus)))
+    return templates
+
+
+def _articles(texts: Iterable[Any], sites: Iterable[object] | None, html: bool) -> Iterator[bytes]:
+    """Yields a line for each text. That of a blank or missing text is empty, which the reader skips."""
+    for position, (text, site) in enumerate(_batches.rows(texts, sites=sites)):
+        try:
+            record = _records.fields(text, site=site)
+        except RecordError as error:
+            raise RecordError(f"text at position {position}: {error}") from None
+        if _columns.is_missing(text) or not text.strip():
+            yield b"\n"
+            continue
+        if html:  # the reader recognizes a page by its first tag
+            record["text"] = "<!DOCTYPE html>" + text.removeprefix("\ufeff")
+        yield _records.line(record)
 
 
 def train_topic(
@@ -178,6 +239,6 @@ def _run(arguments: Sequence[str], stdin: bytes = b"") -> Output:
     return output
 
 
-def _with_positions(message: str) -> str:
+def _with_positions(message: str, file: str = "standard input") -> str:
     """Replaces line numbers of the training data, which count from 1, with positions in the caller's texts."""
-    return re.sub(r"standard input:(\d+)", lambda place: f"position {int(place[1]) - 1}", message)
+    return re.sub(re.escape(file) + r":(\d+)", lambda place: f"position {int(place[1]) - 1}", message)

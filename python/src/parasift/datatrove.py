@@ -23,9 +23,10 @@ class ParasiftFilter(BaseFilter):
 
     By default, that includes articles that are not about geopolitics; pass any_topic=True to keep them.
 
-    It reads the title and URL from the metadata and adds the results as "parasift_outcome" and
-    so on. Dropped documents go to the exclusion writer with their original text. A document
-    that cannot be processed is logged and passed on unchanged, with the outcome "error".
+    It reads the title and URL from the metadata; the URL selects the site's templates. It adds the
+    results as "parasift_outcome" and so on. Dropped documents go to the exclusion writer with their
+    original text. A document that cannot be processed is logged and passed on unchanged, with the
+    outcome "error".
     """
 
     name = "Parasift"
