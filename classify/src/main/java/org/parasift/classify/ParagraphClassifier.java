@@ -147,7 +147,8 @@ public final class ParagraphClassifier {
     public ParagraphClassifier forPage(WebPage page) {
         String title = settings.title().isEmpty() ? page.metadata().title() : settings.title();
         boolean needsSite = !model.templates().isEmpty() && site.get().isBlank();
-        ParagraphClassifier own = needsSite ? forSite(page.metadata()::url) : this;
+        ParagraphClassifier own =
+                needsSite ? forSite(() -> SiteNames.ofPage(page.metadata().url())) : this;
         return markup.model == null
                 ? own
                 : own.with(own.settings.withTitle(title)).with(new Markup(markup.model, markup.bodyOnly, page));

@@ -8,6 +8,7 @@ import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.LineCounter;
 import org.parasift.classify.internal.template.TemplateModel;
+import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.Article;
 
 /**
@@ -141,7 +142,8 @@ public final class TemplateLearner {
 
         @Override
         public void add(String site, WebPage page) {
-            step.accept(site.isBlank() ? page.metadata().url() : site, page.article(), classifier.forPage(page));
+            String name = site.isBlank() ? SiteNames.ofPage(page.metadata().url()) : site;
+            step.accept(name, page.article(), classifier.forPage(page));
         }
     }
 }

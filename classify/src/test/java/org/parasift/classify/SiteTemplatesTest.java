@@ -12,6 +12,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
+import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.text.Article;
 
 class SiteTemplatesTest {
@@ -40,6 +41,13 @@ class SiteTemplatesTest {
         assertThat(cleaner.forSite(() -> "b.example").clean(ARTICLE).isRemoved(1))
                 .isFalse();
         assertThat(cleaner.clean(ARTICLE).isRemoved(1)).isFalse();
+    }
+
+    @Test
+    void aPageWithARelativeUrlHasNoSite() {
+        assertThat(SiteNames.ofPage("https://www.A.example/news/1")).isEqualTo("a.example");
+        assertThat(SiteNames.ofPage("/news/1")).isEmpty();
+        assertThat(SiteNames.ofPage("story.html")).isEmpty();
     }
 
     @Test

@@ -74,7 +74,10 @@ class TemplateLearnerTest {
         stories.forEach(story -> story.addAll(List.of("Most read", teaser, "Ten films to see this winter")));
         own.add(0, teaser);
         own.addAll(1, Briefs.about("Khartoum").subList(0, 2));
-        ArticleCleaner cleaner = ArticleCleaner.builtIn().anyTopic().withTemplates(learn(stories)).forSite(() -> SITE);
+        ArticleCleaner cleaner = ArticleCleaner.builtIn()
+                .anyTopic()
+                .withTemplates(learn(stories))
+                .forSite(() -> SITE);
         assertThat(cleaner.clean(Article.of("", stories.get(0))).template(4)).isPresent();
         assertThat(cleaner.clean(Article.of("", own)).isRemoved(0)).isFalse();
     }

@@ -98,7 +98,6 @@ final class DocFiles {
         assertThat(Run.in(here, "", "train", here.resolve("articles.csv"), "-o", model)
                         .code())
                 .isZero();
-        Files.copy(model, Files.createDirectory(here.resolve("classified")).resolve("_model.psm"));
     }
 
     /** The files that train and measure the built-in model, and the public sets of texts. */

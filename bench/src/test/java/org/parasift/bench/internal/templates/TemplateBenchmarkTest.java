@@ -45,8 +45,12 @@ class TemplateBenchmarkTest {
     void deduplicationLosesTheSubHeadingAndTemplatesDoNot() throws IOException {
         Map<String, List<RemovalCounts>> results =
                 new TemplateBenchmark(ParagraphClassifier.builtIn()).bySite(List.of(site(0)));
-        assertThat(results.getOrDefault("model and site templates", List.of()).get(0).f1()).isEqualTo(1);
-        RemovalCounts deduplication = results.getOrDefault("deduplication alone", List.of()).get(0);
+        assertThat(results.getOrDefault("model and site templates", List.of())
+                        .get(0)
+                        .f1())
+                .isEqualTo(1);
+        RemovalCounts deduplication =
+                results.getOrDefault("deduplication alone", List.of()).get(0);
         assertThat(List.of(deduplication.missed(), deduplication.lost())).containsExactly(0L, 1L);
     }
 

@@ -99,7 +99,10 @@ public final class TemplateKeys {
             }
         }
         return tokens.size() > 0
-                && NUMERIC_DATE.matcher(text).region(tokens.start(0), tokens.end(tokens.size() - 1)).lookingAt();
+                && NUMERIC_DATE
+                        .matcher(text)
+                        .region(tokens.start(0), tokens.end(tokens.size() - 1))
+                        .lookingAt();
     }
 
     /** Hashes the first tokens, with each run of numbers as one placeholder. */

@@ -20,10 +20,10 @@ public final class TemplateModel {
 
     private static final double THRESHOLD_LOG_ODDS = Candidate.logOdds(THRESHOLD);
 
-    /** An occurrence is an outlier if its score is this far below the typical one, and low in itself. */
+    /** An occurrence is an outlier if its score is this far below the typical one, and below even odds. */
     private static final double OUTLIER_LOG_ODDS = 4;
 
-    private static final double MAX_OUTLIER_SCORE = 0.2;
+    private static final double MAX_OUTLIER_SCORE = 0.5;
 
     /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
     private static final double DECIMALS = 1000;

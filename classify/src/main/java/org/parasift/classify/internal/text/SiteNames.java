@@ -24,6 +24,11 @@ public final class SiteNames {
         return host(name).or(() -> group(URL, name)).orElse(name);
     }
 
+    /** Returns the site of the URL that a page declares, or an empty string if that URL is relative. */
+    public static String ofPage(String url) {
+        return URL.matcher(url.strip()).matches() ? normalize(url) : "";
+    }
+
     /** Returns the host of a URL or domain name, in lower case and without {@code www.}. */
     public static Optional<String> host(String address) {
         return group(HOST, address);
