@@ -100,9 +100,11 @@ public record Template(
 
     /** {@return the reason that is reported for a matching line, such as <code>in 58 of 60 articles of this site</code>} */
     public String reason() {
-        return articles == 0
-                ? "matches a site template"
-                : "in " + articles + " of " + siteArticles + " articles of this site";
+        if (articles == 0) {
+            return "matches a site template";
+        }
+        return (match == Match.WORDS ? "in " : "similar lines in ") + articles + " of " + siteArticles
+                + " articles of this site";
     }
 
     private static void requireProbability(String name, double value) {

@@ -120,6 +120,15 @@ class TemplateLearnerTest {
     }
 
     @Test
+    void rowsOfFiguresStay() throws IOException {
+        List<List<String>> stories = Briefs.stories(30, "Ukrain|Russia");
+        for (String item : List.of("armoured vehicles", "cruise missiles", "fuel trucks")) {
+            with(stories, 12, 3, i -> item + " – " + (150 + 7 * i) + " (+" + i + ");");
+        }
+        assertThat(learn(stories).list()).hasSize(3).allMatch(row -> row.action() == Template.Action.AUTO);
+    }
+
+    @Test
     void datelinesStay() throws IOException {
         List<List<String>> stories = Briefs.stories(20, ".");
         stories.forEach(story -> story.set(0, "ADDIS ABABA (Reuters) - " + story.get(0)));

@@ -48,7 +48,8 @@ final class CorpusTemplates {
             .add("otherLanguage", DataTypes.BooleanType)
             .add("overlap", DataTypes.DoubleType)
             .add("nameOverlap", DataTypes.DoubleType)
-            .add("beforeProse", DataTypes.BooleanType);
+            .add("beforeProse", DataTypes.BooleanType)
+            .add("tableRow", DataTypes.BooleanType);
 
     private CorpusTemplates() {}
 
@@ -123,7 +124,8 @@ final class CorpusTemplates {
                 seen.otherLanguage(),
                 seen.overlap(),
                 seen.nameOverlap(),
-                seen.beforeProse());
+                seen.beforeProse(),
+                seen.tableRow());
     }
 
     private static Observation observation(Row row) {
@@ -135,7 +137,8 @@ final class CorpusTemplates {
                 row.getBoolean(4),
                 row.getDouble(5),
                 row.getDouble(6),
-                row.getBoolean(7));
+                row.getBoolean(7),
+                row.getBoolean(8));
     }
 
     /** Computes the rows in parallel, and then streams them to the driver in partitions of a bounded size. */

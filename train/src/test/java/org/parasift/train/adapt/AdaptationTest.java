@@ -35,6 +35,16 @@ class AdaptationTest {
     private static final List<Article> SITE =
             IntStream.range(0, 20).mapToObj(AdaptationTest::article).toList();
 
+    /** Stories that differ in a word that is not a name, each followed by the same line. */
+    private static final List<Article> WITH_FOOTER = IntStream.range(0, 20)
+            .mapToObj(i -> Article.of(
+                    "f" + i,
+                    List.of(
+                            "Ministers said that the delegation will return next week to discuss annex "
+                                    + (char) ('a' + i) + " of the treaty.",
+                            "Follow us for more updates")))
+            .toList();
+
     /** A story of its own and, as its third paragraph, what the site sells. */
     private static Article article(int i) {
         String place = PLACES[i % PLACES.length];
@@ -95,19 +105,28 @@ class AdaptationTest {
 
     @Test
     void unlabelledArticlesSupplyTemplatesButNoWeights() {
-        Adaptation adapted = Adaptation.of(model(), SITE, Corpus.EMPTY, 1);
-        assertThat(adapted.sure()).isEqualTo(60);
+        Adaptation adapted = Adaptation.of(model(), WITH_FOOTER, Corpus.EMPTY, 1);
+        assertThat(adapted.sure()).isEqualTo(40);
         assertThat(adapted.model().fineTuning()).isEmpty();
         assertThat(adapted.recurring()).isEqualTo(20);
-        assertThat(decisions(adapted.model(), article(77)))
-                .containsExactly(Decision.KEEP, Decision.KEEP, Decision.DROP);
+        assertThat(decisions(adapted.model(), WITH_FOOTER.get(0))).containsExactly(Decision.KEEP, Decision.DROP);
+    }
+
+    @Test
+    void storiesThatFollowOneFormulaAreKept() {
+        Model adapted = Adaptation.of(model(), SITE, Corpus.EMPTY, 1).model();
+        assertThat(decisions(adapted, article(77))).startsWith(Decision.KEEP, Decision.KEEP);
     }
 
     @Test
     void aLabelOverrulesATemplate() {
-        Example offer = new Example(SITE.get(0), 2, "on-topic", "", Sure.YES, "", 0);
-        Corpus labelled = new Corpus("a.csv", "a.csv", false, SITE.subList(0, 1), List.of(offer), new TreeMap<>(), 0);
-        assertThat(Adaptation.of(model(), SITE, labelled, 1).model().templates().list())
+        Example offer = new Example(WITH_FOOTER.get(0), 1, "on-topic", "", Sure.YES, "", 0);
+        Corpus labelled =
+                new Corpus("a.csv", "a.csv", false, WITH_FOOTER.subList(0, 1), List.of(offer), new TreeMap<>(), 0);
+        assertThat(Adaptation.of(model(), WITH_FOOTER, labelled, 1)
+                        .model()
+                        .templates()
+                        .list())
                 .isEmpty();
     }
 

@@ -51,7 +51,7 @@ public final class TemplateBenchmark {
                 table(
                         "English",
                         describe(englishSites)
-                                + " Neither the built-in model nor the template model was trained or tuned"
+                                + " Neither the paragraph model nor the template model was trained or tuned"
                                 + " on these sites. Two of them supply over half of the boilerplate.",
                         english),
                 table(

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -35,8 +36,15 @@ final class TrainingSamples {
     /** The number of corpora on one subject that are drawn from a large site, for each size. */
     private static final int SUBJECTS = 4;
 
-    private static final List<Kind> WRITTEN_KINDS =
-            List.of(Kind.HEADING, Kind.HEADING, Kind.ANSWER, Kind.PROMPT, Kind.PROMPT, Kind.LABEL, Kind.DATELINE);
+    /** The kinds of written line that share a corpus. */
+    private static final List<List<Kind>> WRITTEN_KINDS = List.of(
+            List.of(Kind.HEADING, Kind.HEADING, Kind.ANSWER, Kind.PROMPT, Kind.PROMPT, Kind.LABEL, Kind.DATELINE),
+            List.of(Kind.BACKGROUND),
+            List.of(Kind.NOTICE));
+
+    private static final List<String> ROW_FORMATS = List.of(
+            "%s\t%d\t%d",
+            "%s %d.%d", "%s: %d,%d%%", "%s – %d (+%d);", "- %s: %d", "%s %d-%d", "%s | %d | %d", "%s, up %d.%d%%");
 
     /** A line of this length with a lower score is taken for a sentence of the story. */
     private static final int MIN_SENTENCE_CHARS = 70;
@@ -87,7 +95,8 @@ final class TrainingSamples {
                 addBackground(all.subList(0, used), others, samples);
                 addVersions(all.subList(0, used), others, samples);
                 addFixedSentences(all.subList(0, used), unrelated.articles(), samples);
-                addWrittenLines(all.subList(0, used), others, samples);
+                WRITTEN_KINDS.forEach(kinds -> addWrittenLines(all.subList(0, used), others, kinds, samples));
+                addTable(all.subList(0, used), random.nextBoolean(), samples);
             }
             for (int i = 0; i < SUBJECTS && 3 * size < all.size(); i++) {
                 addOneSubject(all, size, samples);
@@ -205,7 +214,8 @@ final class TrainingSamples {
     }
 
     /** Inserts model-written lines of each kind, in English into the corpus and in other languages into its Cyrillic copy. */
-    private void addWrittenLines(List<SiteArticle> corpus, List<SiteArticle> donors, List<Sample> samples) {
+    private void addWrittenLines(
+            List<SiteArticle> corpus, List<SiteArticle> donors, List<Kind> kinds, List<Sample> samples) {
         List<String> headlines = Stream.concat(corpus.stream(), donors.stream())
                 .map(SiteArticle::title)
                 .filter(title -> !title.isBlank() && title.lines().count() == 1)
@@ -214,13 +224,13 @@ final class TrainingSamples {
             List<SiteArticle> articles = new ArrayList<>(english ? corpus : cyrillic(corpus));
             List<Labelled> labels = new ArrayList<>();
             List<Integer> ends = corpus.stream().map(this::endOfStory).toList();
-            for (Kind kind : WRITTEN_KINDS) {
+            for (Kind kind : kinds) {
                 if (kind == Kind.LABEL && headlines.isEmpty()) {
                     continue;
                 }
                 String phrase = pick(written.of(kind, english)) + kind.suffix(random);
                 double fraction = kind.maxFraction() * (0.1 + 0.9 * random.nextDouble());
-                boolean atEnd = kind.isSpam() && random.nextInt(3) == 0;
+                boolean atEnd = kind.endsArticles(random);
                 String line = phrase;
                 for (int a = 0; a < articles.size(); a++) {
                     if (random.nextDouble() < fraction) {
@@ -234,6 +244,30 @@ final class TrainingSamples {
             }
             samples.add(sample(WRITTEN, articles, labels));
         }
+    }
+
+    /** Inserts a table with the same rows and changing figures, as in daily reports of losses, prices or the weather. */
+    private void addTable(List<SiteArticle> corpus, boolean english, List<Sample> samples) {
+        List<String> names = Stream.generate(() -> pick(written.of(Kind.FIGURE, english)))
+                .limit(3 + random.nextInt(3))
+                .toList();
+        String format = pick(ROW_FORMATS);
+        boolean atEnd = random.nextBoolean();
+        int count = 3 + random.nextInt(corpus.size() - 2);
+        List<SiteArticle> articles = new ArrayList<>(english ? corpus : cyrillic(corpus));
+        List<String> rows = List.of();
+        for (int a = 0; a < count; a++) {
+            rows = names.stream()
+                    .map(name -> String.format(Locale.ROOT, format, name, random.nextInt(900), random.nextInt(10)))
+                    .toList();
+            int end = endOfStory(corpus.get(a));
+            articles.set(a, inserted(articles.get(a), atEnd ? end : Kind.FIGURE.place(end, random), rows));
+        }
+        List<Labelled> labels = rows.stream()
+                .limit(2)
+                .flatMap(row -> Stream.of(Match.values()).map(match -> new Labelled(row, match, false)))
+                .toList();
+        samples.add(sample("table", articles, labels));
     }
 
     /** Adds a corpus both as it is and in Cyrillic letters, so that the classifier cannot read its words. */

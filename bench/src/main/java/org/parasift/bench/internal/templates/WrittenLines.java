@@ -21,24 +21,36 @@ final class WrittenLines {
         HEADING,
         ANSWER,
         DATELINE,
+        BACKGROUND,
+        /** The name in a row of figures. */
+        FIGURE,
         PROMPT,
+        NOTICE,
         /** A prefix that is followed by the headline of another article. */
         LABEL;
 
         boolean isSpam() {
-            return this == PROMPT || this == LABEL;
+            return this == PROMPT || this == NOTICE || this == LABEL;
         }
 
         /** Returns the greatest fraction of a site's articles that have such a line. */
         double maxFraction() {
-            return this == ANSWER ? 0.6 : 1.1;
+            return this == ANSWER || this == BACKGROUND ? 0.7 : 1.1;
+        }
+
+        /** Draws whether the line ends every article that has it. */
+        boolean endsArticles(Random random) {
+            if (this == BACKGROUND || this == NOTICE) {
+                return random.nextInt(3) > 0;
+            }
+            return isSpam() && random.nextInt(3) == 0;
         }
 
         String suffix(Random random) {
             return switch (this) {
                 case DATELINE -> DATELINE_ENDINGS.get(random.nextInt(DATELINE_ENDINGS.size()));
                 case LABEL -> ": ";
-                case HEADING, ANSWER, PROMPT -> "";
+                case HEADING, ANSWER, BACKGROUND, FIGURE, PROMPT, NOTICE -> "";
             };
         }
 

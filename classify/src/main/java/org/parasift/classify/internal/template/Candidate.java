@@ -14,6 +14,7 @@ public final class Candidate {
     private int observations;
     private int otherLanguage;
     private int beforeProse;
+    private int tableRows;
     private long logOdds;
     private long overlap;
     private long nameOverlap;
@@ -26,6 +27,7 @@ public final class Candidate {
         observations++;
         otherLanguage += seen.otherLanguage() ? 1 : 0;
         beforeProse += seen.beforeProse() ? 1 : 0;
+        tableRows += seen.tableRow() ? 1 : 0;
         logOdds += Math.round(SCALE * logOdds(seen.score()));
         overlap += Math.round(SCALE * seen.overlap());
         nameOverlap += Math.round(SCALE * seen.nameOverlap());
@@ -75,6 +77,11 @@ public final class Candidate {
     /** Returns the fraction of the observations that are {@link Observation#beforeProse}. */
     public double fractionBeforeProse() {
         return (double) beforeProse / observations;
+    }
+
+    /** Returns the fraction of the observations that are a {@link Observation#tableRow}. */
+    public double fractionInTable() {
+        return (double) tableRows / observations;
     }
 
     /** Returns whether most observations are in a language whose words the model cannot read. */

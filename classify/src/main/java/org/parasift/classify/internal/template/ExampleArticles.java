@@ -71,7 +71,8 @@ public final class ExampleArticles implements Serializable {
                         otherLanguage,
                         overlap(stems(article.text(), line.tokens()), story),
                         overlap(names(article.text(), line.tokens()), story),
-                        isProse(verdicts, paragraph.index() + 1, dropLabel)));
+                        isProse(verdicts, paragraph.index() + 1, dropLabel),
+                        TableRows.isInTable(article, paragraph.index())));
             }
         }
         return observations;
@@ -137,7 +138,11 @@ public final class ExampleArticles implements Serializable {
         return names;
     }
 
+    /** If every line of an article recurs, as in generated reports, these lines are its story. */
     private static double overlap(Set<Long> line, Set<Long> story) {
+        if (story.isEmpty()) {
+            return 1;
+        }
         return line.isEmpty()
                 ? 0
                 : (double) line.stream().filter(story::contains).count() / line.size();

@@ -11,6 +11,7 @@ package org.parasift.classify.internal.template;
  * @param overlap the fraction of the line's longer words that the article's own story uses too
  * @param nameOverlap the same for its capitalized words
  * @param beforeProse whether the next line looks like a sentence of the story, as it does after a sub-heading
+ * @param tableRow whether the line and one next to it look like {@linkplain TableRows rows of a table}
  */
 public record Observation(
         long key,
@@ -20,4 +21,5 @@ public record Observation(
         boolean otherLanguage,
         double overlap,
         double nameOverlap,
-        boolean beforeProse) {}
+        boolean beforeProse,
+        boolean tableRow) {}

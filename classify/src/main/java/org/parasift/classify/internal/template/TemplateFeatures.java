@@ -17,7 +17,7 @@ public final class TemplateFeatures {
     public static final String WORD = "word:";
 
     /** Only short lines are described by their words. The paragraph model reads longer ones well enough. */
-    private static final int MAX_WORDS = 12;
+    private static final int MAX_WORDS = 16;
 
     /** More stories are no further evidence. */
     private static final double MAX_STORIES = 50;
@@ -26,6 +26,7 @@ public final class TemplateFeatures {
     private static final double SHORT_CHARS = 40;
 
     private static final double LONG_CHARS = 110;
+    private static final int CHARS_PER_IDEOGRAPH = 3;
     private static final int MIN_SITE_NAME_CHARS = 4;
 
     /** The features that get a second weight for long lines, and a third for prefixes. */
@@ -118,6 +119,8 @@ public final class TemplateFeatures {
         features.put("full-stop", flag(".。।!\"”»".indexOf(end) >= 0));
         features.put("colon", flag(":：".indexOf(end) >= 0));
         features.put("digits", Math.sqrt(digits / text.length()));
+        features.put("figures", flag(TableRows.hasFigures(text)));
+        features.put("table-row", line.fractionInTable());
         features.put("site-name", flag(namesSite(text, line.counts().site().name())));
     }
 
@@ -132,14 +135,19 @@ public final class TemplateFeatures {
     private void addWords(Candidate line, Map<String, Double> features) {
         keys.open(line.line(), 0, line.line().length());
         List<String> words = keys.fixedWords(line.counts().match());
-        if (words.size() <= MAX_WORDS) {
+        long ideographs = words.stream()
+                .filter(word -> Character.isIdeographic(word.codePointAt(0)))
+                .count();
+        if (words.size() - ideographs / 2 <= MAX_WORDS) {
             words.forEach(word -> features.put(WORD + word, 1 / Math.sqrt(words.size())));
         }
     }
 
     /** Returns a value from 0 for a label to 1 for a line as long as a sentence. */
     private static double longness(String text) {
-        return Math.max(0, Math.min(1, (text.length() - SHORT_CHARS) / (LONG_CHARS - SHORT_CHARS)));
+        long ideographs = text.codePoints().filter(Character::isIdeographic).count();
+        double length = text.length() + (CHARS_PER_IDEOGRAPH - 1) * ideographs;
+        return Math.max(0, Math.min(1, (length - SHORT_CHARS) / (LONG_CHARS - SHORT_CHARS)));
     }
 
     /** Tests for the longest part of the host name, as in "Watch on Deadline" on deadline.com. */

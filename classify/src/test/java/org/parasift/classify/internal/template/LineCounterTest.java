@@ -101,7 +101,7 @@ class LineCounterTest {
             assertThat(candidates.exampleArticles().isEmpty()).isFalse();
             long omitted = candidates.omitted();
             for (long key = omitted + 1; key <= 100; key++) {
-                candidates.observe(new Observation(key, 0, "line", 0.5, false, 0, 0, false));
+                candidates.observe(new Observation(key, 0, "line", 0.5, false, 0, 0, false, false));
             }
             results.add(candidates.observed().stream()
                     .map(line -> line.counts().key())
