@@ -128,10 +128,11 @@ class TemplateLearnerTest {
         assertThat(learn(stories).list()).hasSize(3).allMatch(row -> row.action() == Template.Action.AUTO);
     }
 
-    @Test
-    void datelinesStay() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"ADDIS ABABA (Reuters) - ", "LEDGER.EXAMPLE – ", "(Ledger Example): "})
+    void datelinesStay(String dateline) throws IOException {
         List<List<String>> stories = Briefs.stories(20, ".");
-        stories.forEach(story -> story.set(0, "ADDIS ABABA (Reuters) - " + story.get(0)));
+        stories.forEach(story -> story.set(0, dateline + story.get(0)));
         assertThat(dropped(stories)).isEmpty();
         assertThat(dropped(with(Briefs.stories(20, "."), 20, 0, i -> "ADDIS ABABA —")))
                 .isEmpty();

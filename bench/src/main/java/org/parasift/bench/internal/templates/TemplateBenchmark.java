@@ -51,8 +51,8 @@ public final class TemplateBenchmark {
                 table(
                         "English",
                         describe(englishSites)
-                                + " Neither the paragraph model nor the template model was trained or tuned"
-                                + " on these sites. Two of them supply over half of the boilerplate.",
+                                + " Neither the paragraph model nor the template model was trained on these sites, but one error found here led to"
+                                + " more training data, so the result is optimistically biased. Two sites supply over half of the boilerplate.",
                         english),
                 table(
                         "Other languages",

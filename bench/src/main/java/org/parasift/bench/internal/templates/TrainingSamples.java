@@ -97,6 +97,7 @@ final class TrainingSamples {
                 addFixedSentences(all.subList(0, used), unrelated.articles(), samples);
                 WRITTEN_KINDS.forEach(kinds -> addWrittenLines(all.subList(0, used), others, kinds, samples));
                 addTable(all.subList(0, used), random.nextBoolean(), samples);
+                addDateline(all.subList(0, used), samples);
             }
             for (int i = 0; i < SUBJECTS && 3 * size < all.size(); i++) {
                 addOneSubject(all, size, samples);
@@ -194,7 +195,10 @@ final class TrainingSamples {
     private void addFixedSentences(List<SiteArticle> corpus, List<SiteArticle> donors, List<Sample> samples) {
         List<String> sentences = storySentences(pick(donors));
         Collections.shuffle(sentences, random);
-        List<String> fixed = sentences.subList(0, Math.min(sentences.size(), 1 + random.nextInt(2)));
+        List<String> fixed = sentences.stream()
+                .limit(1 + random.nextInt(2))
+                .map(sentence -> random.nextBoolean() ? sentence : shortened(sentence))
+                .toList();
         int place = random.nextInt(4);
         double fraction = 0.75 + 0.5 * random.nextDouble();
         int maxSentences = random.nextBoolean() ? 2 + random.nextInt(4) : Integer.MAX_VALUE;
@@ -244,6 +248,27 @@ final class TrainingSamples {
             }
             samples.add(sample(WRITTEN, articles, labels));
         }
+    }
+
+    /** Starts the first sentence of many or all stories with the site's name or a city. */
+    private void addDateline(List<SiteArticle> corpus, List<Sample> samples) {
+        String name = random.nextBoolean()
+                ? corpus.get(0).site().split("\\.", -1)[0].toUpperCase(Locale.ROOT)
+                : pick(written.of(Kind.DATELINE, true));
+        String prefix = name + pick(List.of(" – ", " - ", ": ", " (Reuters) - "));
+        double fraction = 0.3 + random.nextDouble();
+        List<SiteArticle> articles = new ArrayList<>();
+        List<Labelled> labels = List.of();
+        for (SiteArticle article : corpus) {
+            List<String> lines = new ArrayList<>(article.lines());
+            List<String> story = storySentences(article);
+            if (!story.isEmpty() && random.nextDouble() < fraction) {
+                lines.set(lines.indexOf(story.get(0)), prefix + story.get(0));
+                labels = List.of(new Labelled(prefix + "The story", Match.PREFIX, false));
+            }
+            articles.add(article.withLines(lines));
+        }
+        addBothLanguages("dateline", articles, labels, samples);
     }
 
     /** Inserts a table with the same rows and changing figures, as in daily reports of losses, prices or the weather. */
@@ -313,6 +338,14 @@ final class TrainingSamples {
 
     private static boolean isStorySentence(Verdict verdict) {
         return verdict.paragraph().length() >= MIN_SENTENCE_CHARS && verdict.probability("spam") < MAX_STORY_SCORE;
+    }
+
+    private String shortened(String sentence) {
+        String[] words = sentence.split(" ", -1);
+        int count = 7 + random.nextInt(8);
+        return count >= words.length
+                ? sentence
+                : String.join(" ", List.of(words).subList(0, count)) + ".";
     }
 
     /** Keeps only the lines that follow an article's story. */

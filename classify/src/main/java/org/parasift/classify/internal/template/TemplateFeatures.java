@@ -63,6 +63,7 @@ public final class TemplateFeatures {
         addCounts(line.counts(), features);
         addContext(line, features);
         addShape(line, features);
+        addMajority(features);
         addCrossed(line, features);
         addWords(line, features);
         return features;
@@ -101,11 +102,6 @@ public final class TemplateFeatures {
         features.put("last", counts.last() / articles);
         features.put("overlap", line.meanOverlap());
         features.put("name-overlap", line.meanNameOverlap());
-        // A sentence in most articles is still part of their stories if it shares their words, or has no fixed place.
-        double majority = features.getOrDefault("majority-of-many", 0.0);
-        for (String name : List.of("overlap", "name-overlap", "spread")) {
-            features.put("majority-" + name, majority * features.getOrDefault(name, 0.0));
-        }
         features.put("before-prose", line.fractionBeforeProse());
     }
 
@@ -121,11 +117,24 @@ public final class TemplateFeatures {
         features.put("digits", Math.sqrt(digits / text.length()));
         features.put("figures", flag(TableRows.hasFigures(text)));
         features.put("table-row", line.fractionInTable());
-        features.put("site-name", flag(namesSite(text, line.counts().site().name())));
+        // As a prefix, the site's name is usually a dateline: "(CNN) - The talks ...".
+        boolean prefix = line.counts().match() == Match.PREFIX;
+        features.put(
+                "site-name",
+                flag(!prefix && namesSite(text, line.counts().site().name())));
+    }
+
+    /** A sentence in most articles is a template, unless it shares their words or has no fixed place. */
+    private static void addMajority(Map<String, Double> features) {
+        double majority = features.getOrDefault("majority-of-many", 0.0);
+        for (String name : List.of("full-stop", "overlap", "name-overlap", "spread")) {
+            features.put("majority-" + name, majority * features.getOrDefault(name, 0.0));
+        }
     }
 
     private static void addCrossed(Candidate line, Map<String, Double> features) {
         boolean prefix = line.counts().match() == Match.PREFIX;
+        features.put("prefix*long", prefix ? longness(line.line()) : 0);
         double factor = prefix ? 1 : longness(line.line());
         for (String name : CROSSED) {
             features.put((prefix ? "prefix*" : "long*") + name, factor * features.getOrDefault(name, 0.0));
