@@ -25,6 +25,11 @@ public final class TemplateModel {
 
     private static final double MAX_OUTLIER_SCORE = 0.5;
 
+    /** A lead starts within this fraction of its article, and the longest on a site has at least so many characters. */
+    private static final double MAX_LEAD_POSITION = 0.2;
+
+    private static final int MIN_LEAD_CHARS = 120;
+
     /** Probabilities are rounded so that a template file is short and gives the same result when it is read. */
     private static final double DECIMALS = 1000;
 
@@ -72,7 +77,7 @@ public final class TemplateModel {
         double base = logOdds(features);
         double slope = weights.getOrDefault(TemplateFeatures.scoreFeature(line), 0.0);
         double logOdds = base + slope * line.meanLogOdds();
-        boolean drop = logOdds >= THRESHOLD_LOG_ODDS;
+        boolean drop = logOdds >= THRESHOLD_LOG_ODDS && !mayBeDateline(line);
         double minScore = drop ? minScore(line, base, slope) : 0;
         LineCounts counts = line.counts();
         return new Template(
@@ -84,6 +89,15 @@ public final class TemplateModel {
                 counts.site().articles(),
                 rounded(Logistic.of(logOdds)),
                 rounded(minScore));
+    }
+
+    /** Guards against the most costly error: a dateline taken for boilerplate removes the lead of every article. */
+    private static boolean mayBeDateline(Candidate line) {
+        LineCounts counts = line.counts();
+        return counts.match() == Template.Match.PREFIX
+                && counts.positions() < MAX_LEAD_POSITION * ArticleLines.UNIT * counts.articles()
+                && counts.maxLength() >= MIN_LEAD_CHARS
+                && line.meanLogOdds() < 0;
     }
 
     /**
