@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.Generation;
@@ -256,6 +257,20 @@ public final class ParagraphClassifier {
      */
     public List<Reason> explainTopic(Article article) {
         return model.topicModel().isEmpty() ? List.of() : articleTopic(article).words();
+    }
+
+    /**
+     * Identifies the language of a text without classifying it.
+     *
+     * @param text the text
+     * @return an ISO 639-1 code, an ISO 639-3 code for a language without one, or {@code und} if the language is unknown
+     *     or this is not a news model
+     */
+    public String identifyLanguage(String text) {
+        return model.pipeline()
+                .languageDetector()
+                .map(detector -> detector.identify(text))
+                .orElse(LanguageDetector.UNKNOWN);
     }
 
     /**

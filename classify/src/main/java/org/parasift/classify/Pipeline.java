@@ -1,6 +1,8 @@
 package org.parasift.classify;
 
 import java.util.Optional;
+import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.RuleBasedDetector;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.Generation;
@@ -54,8 +56,8 @@ final class Pipeline {
         compiled = new CompiledModel(
                 text,
                 news
-                        ? Optional.of(new LanguageCheck(
-                                extractor.tokenizer(), parts.knowledge().lexicon()))
+                        ? Optional.of(new RuleBasedDetector(new LanguageCheck(
+                                extractor.tokenizer(), parts.knowledge().lexicon())))
                         : Optional.empty(),
                 Optional.ofNullable(parts.otherLanguages()).map(MarkupModel::blocks),
                 topic.map(filter -> filter.model().classifier()),
@@ -101,6 +103,11 @@ final class Pipeline {
 
     FeatureExtractor extractor() {
         return compiled.text().extractor();
+    }
+
+    /** Returns the language detector; empty unless the model is a news model. */
+    Optional<LanguageDetector> languageDetector() {
+        return compiled.language();
     }
 
     /** Returns whether predictions depend on the article's site. */

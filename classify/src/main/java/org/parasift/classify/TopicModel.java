@@ -66,7 +66,9 @@ public final class TopicModel {
         Page page = new Page();
         page.open(article, Tokenizer.standard());
         SubwordModel subwords = classifier.subwords();
-        String language = subwords == null ? "" : TopicScorer.language(page, title, paragraph -> true);
+        String language = subwords == null
+                ? ""
+                : LanguageIdentifier.identify(TopicScorer.languageSample(page, title, paragraph -> true));
         if (subwords != null && language.equals(LanguageIdentifier.UNDETERMINED)) {
             language = subwords.wordLanguage();
         }

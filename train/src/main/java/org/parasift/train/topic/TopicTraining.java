@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SubwordWeights;
 import org.parasift.classify.TopicModel;
-import org.parasift.classify.internal.text.LanguageIdentifier;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.features.VectorTable;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
@@ -50,7 +51,7 @@ public final class TopicTraining {
         Map<String, Double> margins = margins(settings.number("topic.language-margin"), settings);
         return new WordTraining(groups, settings.integer("topic.words.min-articles"), settings)
                 .fit(english)
-                .withSubwords(subwords, LanguageIdentifier.ENGLISH, margins)
+                .withSubwords(subwords, LanguageDetector.ENGLISH, margins)
                 .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"));
     }
 
@@ -119,7 +120,7 @@ public final class TopicTraining {
     }
 
     private static Map<String, Double> margins(double margin, Settings settings) {
-        Map<String, Double> margins = new TreeMap<>(Map.of(LanguageIdentifier.ENGLISH, margin));
+        Map<String, Double> margins = new TreeMap<>(Map.of(LanguageDetector.ENGLISH, margin));
         settings.list("topic.languages").forEach(language -> margins.put(language, margin));
         margins.replace("ja", margin + settings.number("topic.japanese-margin"));
         return margins;
@@ -127,10 +128,11 @@ public final class TopicTraining {
 
     /** Returns the most frequent language. Texts that are too short to identify count only if nearly all are. */
     private static String mainLanguage(List<TopicArticle> articles) {
+        ParagraphClassifier identifier = ParagraphClassifier.builtIn();
         Map<String, Long> counts = articles.stream()
-                .map(article -> LanguageIdentifier.identify(article.title() + "\n" + article.text()))
+                .map(article -> identifier.identifyLanguage(article.title() + "\n" + article.text()))
                 .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));
-        counts.computeIfPresent(LanguageIdentifier.UNDETERMINED, (language, count) -> count / 4);
+        counts.computeIfPresent(LanguageDetector.UNKNOWN, (language, count) -> count / 4);
         return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import org.parasift.classify.Basis;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
@@ -10,7 +11,6 @@ import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
-import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.text.LineForm;
 import org.parasift.token.Tokens;
 
@@ -20,13 +20,13 @@ public final class ForeignParagraphPass implements Pass {
     private static final int MIN_LENGTH = 60;
 
     private final PreparedText text;
-    private final LanguageCheck language;
+    private final LanguageDetector language;
     private final boolean overridesTopic;
     private final SegmentScores evenOdds;
     private final Tokens tokens = new Tokens();
 
     /** Creates the pass. Unless {@code overridesTopic}, a quotation is dropped along with its off-topic article. */
-    public ForeignParagraphPass(TextModelScorer textScorer, LanguageCheck language, boolean overridesTopic) {
+    public ForeignParagraphPass(TextModelScorer textScorer, LanguageDetector language, boolean overridesTopic) {
         this.text = textScorer.text();
         this.language = language;
         this.overridesTopic = overridesTopic;
@@ -71,6 +71,6 @@ public final class ForeignParagraphPass implements Pass {
 
     private boolean isForeign(Segment segment) {
         return segment.length() >= MIN_LENGTH
-                && language.isUnknown(text.page().chars(), segment.start, segment.end, tokens);
+                && language.isOtherLanguage(text.page().chars(), segment.start, segment.end, tokens);
     }
 }

@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.function.IntPredicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
@@ -12,7 +13,6 @@ import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
-import org.parasift.classify.internal.text.LanguageIdentifier;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
 import org.parasift.features.Page;
@@ -20,6 +20,7 @@ import org.parasift.features.Page;
 /** Estimates the topic of an article from its title and its story, which is the segments that their own scores keep. */
 public final class TopicPass implements Pass {
     private final TopicClassifier classifier;
+    private final LanguageDetector detector;
     private final DecisionPolicy policy;
     private final Page page;
     private final ScoredTopic topic;
@@ -27,7 +28,9 @@ public final class TopicPass implements Pass {
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
-    public TopicPass(TextModelScorer textScorer, TopicClassifier classifier, DecisionPolicy policy) {
+    public TopicPass(
+            TextModelScorer textScorer, TopicClassifier classifier, LanguageDetector detector, DecisionPolicy policy) {
+        this.detector = detector;
         this.classifier = classifier;
         this.policy = policy;
         this.page = textScorer.text().page();
@@ -70,10 +73,10 @@ public final class TopicPass implements Pass {
 
     private String language(SegmentTable table, String title) {
         if (!table.isOtherLanguage()) {
-            return LanguageIdentifier.ENGLISH;
+            return LanguageDetector.ENGLISH;
         }
         return classifier.isMultilingual()
-                ? TopicScorer.language(page, title, isStory)
-                : LanguageIdentifier.UNDETERMINED;
+                ? detector.identify(TopicScorer.languageSample(page, title, isStory))
+                : LanguageDetector.UNKNOWN;
     }
 }

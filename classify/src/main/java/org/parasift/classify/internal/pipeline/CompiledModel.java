@@ -4,10 +4,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.template.TemplateIndex;
-import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.classify.internal.topic.TopicClassifier;
 
 /**
@@ -25,7 +25,7 @@ import org.parasift.classify.internal.topic.TopicClassifier;
  */
 public record CompiledModel(
         TextModel text,
-        Optional<LanguageCheck> language,
+        Optional<LanguageDetector> language,
         Optional<BlockModel> languageNeutral,
         Optional<TopicClassifier> topic,
         boolean filtersTopic,

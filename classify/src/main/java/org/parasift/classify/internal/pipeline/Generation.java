@@ -108,7 +108,7 @@ public enum Generation {
 
     private static Pass topic(CompiledModel model, TextModelScorer scorer) {
         if (model.topic().isPresent()) {
-            return new TopicPass(scorer, model.topic().get(), model.topicPolicy());
+            return new TopicPass(scorer, model.topic().get(), model.language().orElseThrow(), model.topicPolicy());
         }
         return model.hasTreeTopic() ? new TreeTopicPass(scorer) : Pass.SKIP;
     }

@@ -54,7 +54,7 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
             return false;
         }
         return model.language().isEmpty()
-                || !model.language().get().isUnknown(text.toCharArray(), 0, text.length(), new Tokens());
+                || !model.language().get().isOtherLanguage(text.toCharArray(), 0, text.length(), new Tokens());
     }
 
     private static boolean showsEnglish(String text, String declaredLanguage) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.text.Article;
@@ -30,6 +31,7 @@ public final class SegmentTable {
     private ArticleSettings settings = ArticleSettings.DEFAULT;
     private @Nullable Article source;
     private boolean otherLanguage;
+    private String language = LanguageDetector.UNKNOWN;
     private boolean scored;
     private boolean allStory;
     private @Nullable ArticleTopic topic;
@@ -64,6 +66,7 @@ public final class SegmentTable {
         size = 0;
         lines = 0;
         otherLanguage = false;
+        language = LanguageDetector.UNKNOWN;
         scored = false;
         allStory = false;
         topic = null;
@@ -149,6 +152,16 @@ public final class SegmentTable {
     /** Returns whether the article is in another language than the text model's. */
     public boolean isOtherLanguage() {
         return otherLanguage;
+    }
+
+    /** Records the code of the article's language. */
+    public void setLanguage(String code) {
+        language = code;
+    }
+
+    /** Returns the code of the article's language, or {@link LanguageDetector#UNKNOWN}. */
+    public String language() {
+        return language;
     }
 
     /** Fills the scores of all segments. */

@@ -50,15 +50,15 @@ public final class TopicScorer {
         this.second = second;
     }
 
-    /** Identifies the language of the paragraphs that {@code story} selects. */
-    public static String language(Page page, String title, IntPredicate story) {
+    /** Returns the title and the first paragraphs that {@code story} selects, which suffice to identify their language. */
+    public static String languageSample(Page page, String title, IntPredicate story) {
         StringBuilder text = new StringBuilder(title);
         for (int p = 0; p < page.paragraphs() && text.length() < LanguageIdentifier.MAX_LENGTH; p++) {
             if (story.test(p)) {
                 text.append('\n').append(page.paragraphText(p));
             }
         }
-        return LanguageIdentifier.identify(text.toString());
+        return text.toString();
     }
 
     /** Returns the log-odds for the paragraphs that {@code story} selects. */

@@ -1,0 +1,18 @@
+package org.parasift.classify.internal.language;
+
+import org.parasift.token.Tokens;
+
+/** Identifies the language of a text for a news model. Implementations are immutable and thread-safe. */
+public interface LanguageDetector {
+    /** The code of English. */
+    String ENGLISH = "en";
+
+    /** The result for a text that is too short, mixed, or in a language that the detector does not know. */
+    String UNKNOWN = "und";
+
+    /** Returns the ISO 639-1 code of a text's language, its ISO 639-3 code if it has none, or {@link #UNKNOWN}. */
+    String identify(String text);
+
+    /** Returns whether a text is in another language than English, even an unknown one; false if it is too short to tell. */
+    boolean isOtherLanguage(char[] text, int from, int to, Tokens scratch);
+}
