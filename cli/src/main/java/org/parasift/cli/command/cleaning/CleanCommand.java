@@ -8,38 +8,29 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
-import org.parasift.classify.Template;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
-import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
-import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
-import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.CleanedRecords;
-import org.parasift.io.internal.write.CleanedRecords.Entry;
-import org.parasift.io.internal.write.JoinedTexts;
-import org.parasift.io.internal.write.JsonArray;
-import org.parasift.io.internal.write.PredictionRecords;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.report.CleaningReport;
-import org.parasift.train.report.ReportedArticle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Writes articles without the paragraphs that the model drops. */
+/**
+ * Writes articles without the paragraphs that the model drops. This class checks the options and opens the outputs. A
+ * {@link RecordCleaner} cleans each record, and a {@link StreamSink} or {@link FolderSink} writes it.
+ */
 @Command(
         name = "clean",
         header = "Removes boilerplate from articles.",
@@ -59,9 +50,6 @@ import picocli.CommandLine.Option;
                   parasift clean article.txt --removed removed.jsonl > clean.txt
                   parasift restore clean.txt --removed removed.jsonl > article.txt""")
 public final class CleanCommand extends ArticleCommand {
-    private static final PredictionRecords PREDICTIONS =
-            new PredictionRecords(PredictionFormat.JSONL, false, false, false);
-
     @Option(
             names = "--to",
             paramLabel = "OUT-FORMAT", // not FORMAT: completion looks up values by this name
@@ -135,18 +123,6 @@ public final class CleanCommand extends ArticleCommand {
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
 
-    private record Cleaned(
-            @Nullable CleanedArticle result, @Nullable Reported reported, Supplier<Entry> entry) {
-        static final Cleaned SKIPPED = new Cleaned(null, null, () -> new Entry("", ""));
-
-        static Cleaned formatted(CleanedArticle result, String line) {
-            return new Cleaned(result, null, () -> new Entry(line, ""));
-        }
-    }
-
-    /** What the report needs of an article, computed while the worker thread still holds its analysis. */
-    private record Reported(ReportedArticle article, List<Template> templates) {}
-
     private final CleaningReport summary = new CleaningReport();
     private @Nullable Rejects rejects;
     private boolean replacedInput;
@@ -187,18 +163,41 @@ public final class CleanCommand extends ArticleCommand {
 
     @Override
     protected void run() throws IOException {
-        boolean elsewhere = folder != null || output.toFile();
-        check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
-        check(!resume || elsewhere, "--resume requires -o FILE or --out-dir");
-        check(!OptionValues.isDash(removed) || elsewhere, "--removed - requires -o FILE or --out-dir");
-        check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
-        check(
-                !report.instead() || (elsewhere && !OptionValues.isDash(removed)),
-                "--report - requires all other output to go to files");
-        check(!learnTemplates || requestField == null, "--learn-templates cannot answer requests one by one");
+        checkOptions();
         load();
         cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
         Model read = classifier.model();
+        checkModel(read);
+        try (InputReadings readings =
+                learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
+            write(readings, describeRun());
+        }
+        console.out().flush();
+        if (requestField == null) { // a client's pages declare their sites only after they are counted
+            coverage.warn(console);
+        }
+        if (usesTemplates()) {
+            outcomes.tellTemplates(console);
+        }
+        outcomes.tell(console, read, skipOffTopic);
+        if (report.isWanted()) {
+            boolean piped = !writesFiles() || input.names().contains("-");
+            report.write(console, summary.html(read, Rerun.of(spec, replacedInput, piped)));
+        }
+    }
+
+    private void checkOptions() {
+        check(!(folder != null && output.toFile()), "--out-dir and -o cannot be combined");
+        check(!resume || writesFiles(), "--resume requires -o FILE or --out-dir");
+        check(!OptionValues.isDash(removed) || writesFiles(), "--removed - requires -o FILE or --out-dir");
+        check(!OptionValues.isDash(removed) || !resume, "--resume cannot continue --removed -");
+        check(
+                !report.instead() || (writesFiles() && !OptionValues.isDash(removed)),
+                "--report - requires all other output to go to files");
+        check(!learnTemplates || requestField == null, "--learn-templates cannot answer requests one by one");
+    }
+
+    private void checkModel(Model read) {
         if (!read.labels().contains(read.policy().dropLabel()) && drop.isEmpty()) {
             cannotClean =
                     model.shown() + ": the model has no label " + read.policy().dropLabel()
@@ -211,25 +210,17 @@ public final class CleanCommand extends ArticleCommand {
         if (learnTemplates) {
             model.requireTemplateSupport(read);
         }
-        String how = "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
+    }
+
+    /** Describes everything that must match to resume a run. */
+    private String describeRun() {
+        return "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
                 + (rejects == null ? "" : " rejects " + rejectsName) + (learnTemplates ? " learn-templates" : "");
-        try (InputReadings readings =
-                learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
-            write(readings, how);
-        }
-        console.out().flush();
-        if (requestField == null) { // a client's pages declare their sites only after they are counted
-            coverage.warn(console);
-        }
-        if (usesTemplates()) {
-            outcomes.tellTemplates(console);
-        }
-        outcomes.tell(console, read, skipOffTopic);
-        if (report.isWanted()) {
-            boolean piped = !elsewhere || input.names().contains("-");
-            report.write(console, summary.html(read, Rerun.of(spec, replacedInput, piped)));
-        }
+    }
+
+    private boolean writesFiles() {
+        return folder != null || output.toFile();
     }
 
     private boolean usesTemplates() {
@@ -252,7 +243,7 @@ public final class CleanCommand extends ArticleCommand {
                 }
                 if (into == null) {
                     prepareTemplates(readings, checkpoint);
-                    toOne(readings, files);
+                    toStream(readings, files);
                 } else {
                     try (InPlaceJournal journal = files == null ? openJournal() : null) {
                         prepareTemplates(readings, checkpoint);
@@ -307,8 +298,37 @@ public final class CleanCommand extends ArticleCommand {
         return learned;
     }
 
-    private CleanedRecords newRecords() {
-        return new CleanedRecords(new CleanedRecords.Options(to, removed != null, results, csvSafe, skipOffTopic));
+    private void toStream(InputReadings readings, @Nullable OutputFiles files) throws IOException {
+        OutputFiles own = output.toFile() ? files : null;
+        CleanedRecords records = new CleanedRecords(recordOptions());
+        StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans(files));
+        scanColumns(readings, records);
+        DocumentRun run = newRun(files, own == null).from(readings);
+        exitCode = sink.fill(run);
+        run.sum();
+    }
+
+    private void toFolder(
+            InputReadings readings, @Nullable OutputFiles files, OutputFolder into, @Nullable InPlaceJournal journal)
+            throws IOException {
+        boolean keepsFiles = resume && removed == null && rejects == null;
+        FolderSink.Target target = new FolderSink.Target(Objects.requireNonNull(folder), into, journal, keepsFiles);
+        scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
+        DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
+        FolderSink sink = new FolderSink(recordCleaner(), recordOptions(), target, spans(files), run);
+        exitCode = sink.fill(console);
+        replacedInput |= sink.replacedInput();
+        run.sum();
+    }
+
+    private CleanedRecords.Options recordOptions() {
+        return new CleanedRecords.Options(to, removed != null, results, csvSafe, skipOffTopic);
+    }
+
+    private RecordCleaner recordCleaner() {
+        CleaningTally tally = new CleaningTally(
+                cleaner, outcomes, rejects, guard, report.isWanted() ? summary : null, usesTemplates());
+        return new RecordCleaner(cleaner, input, detailedRecords(), tally, requestField, cannotClean, removed != null);
     }
 
     /** Returns the output for removed spans, or null without --removed. */
@@ -317,47 +337,6 @@ public final class CleanCommand extends ArticleCommand {
             return null;
         }
         return files == null || OptionValues.isDash(removed) ? console.out() : files.out(output.toFile() ? 1 : 0);
-    }
-
-    private void toOne(InputReadings readings, @Nullable OutputFiles files) throws IOException {
-        OutputFiles own = output.toFile() ? files : null;
-        RecordOutput out = own == null ? console.out() : own.out(0);
-        RecordOutput spans = spans(files);
-        JoinedTexts joined =
-                own == null ? new JoinedTexts(true, false) : new JoinedTexts(own.records() == 0, own.lineOpen(0));
-        JsonArray array = new JsonArray(to == OutputFormat.JSON, own != null && own.isContinued(0));
-        CleanedRecords records = newRecords();
-        scanColumns(readings, records);
-        DocumentRun run = newRun(files, own == null).from(readings);
-        exitCode = run.run(document -> clean(records, document, ""), new DocumentRun.Sink<Cleaned>() {
-            @Override
-            public void write(Document document, Cleaned cleaned) throws IOException {
-                Entry entry = cleaned.entry().get();
-                emit(spans == null && to == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
-                account(document, cleaned);
-            }
-
-            @Override
-            public void skip(Document document) throws IOException {
-                records.skip(document, text -> text.clean(cleaner));
-                account(document, Cleaned.SKIPPED);
-            }
-
-            @Override
-            public void end(Documents documents) throws IOException {
-                emit(records.end(documents.header(), documents.blank()));
-                out.write(array.end());
-            }
-
-            private void emit(Entry entry) throws IOException {
-                out.write(array.next(entry.text()));
-                if (spans != null) {
-                    spans.write(entry.log());
-                }
-            }
-        });
-        out.flush();
-        run.sum();
     }
 
     private void scanColumns(InputReadings readings, CleanedRecords records) throws IOException {
@@ -369,133 +348,5 @@ public final class CleanCommand extends ArticleCommand {
                 }
             });
         }
-    }
-
-    private void toFolder(
-            InputReadings readings, @Nullable OutputFiles files, OutputFolder into, @Nullable InPlaceJournal journal)
-            throws IOException {
-        RecordOutput spans = spans(files);
-        boolean leave = resume && spans == null && rejects == null;
-        Predicate<String> finished = journal == null ? name -> leave && into.has(name) : journal::isFinished;
-        scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
-        long[] stale = new long[1];
-        DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
-        exitCode = run.run(
-                document -> finished.test(into.name(document))
-                        ? Cleaned.SKIPPED
-                        : clean(newRecords(), document, into.name(document)),
-                new DocumentRun.Sink<Cleaned>() {
-                    @Override
-                    public void write(Document document, Cleaned done) throws IOException {
-                        Entry cleaned = done.entry().get();
-                        CleanedArticle result = done.result();
-                        account(document, done);
-                        String name = into.name(document);
-                        if (document instanceof Document.Text && !into.take(name)) {
-                            run.fail(name + ": two records have this name (expected ids that differ)");
-                            return;
-                        }
-                        if (result != null && skipOffTopic && result.isDroppedAsOffTopic()) {
-                            stale[0] += into.has(name) ? 1 : 0;
-                        } else if (document instanceof Document.Text text && !finished.test(name)) {
-                            Optional<String> conflict = conflict(text, name);
-                            if (conflict.isPresent()) {
-                                run.fail(name + ": --out-dir would overwrite " + conflict.get());
-                                return;
-                            }
-                            if (journal != null) {
-                                journal.add(name, cleaned.text());
-                            }
-                            into.write(name, cleaned.text());
-                        }
-                        if (spans != null) {
-                            spans.write(cleaned.log());
-                        }
-                    }
-
-                    @Override
-                    public void skip(Document document) throws IOException {
-                        into.take(into.name(document));
-                        account(document, Cleaned.SKIPPED);
-                    }
-                });
-        if (journal != null) {
-            journal.complete();
-        }
-        if (stale[0] > 0) {
-            console.complain(folder + " already had " + Figures.count(stale[0], "file")
-                    + " of skipped articles; none was deleted");
-        }
-        run.sum();
-    }
-
-    /** Runs on a worker thread and does everything that does not depend on the order of records. */
-    private Cleaned clean(CleanedRecords records, Document document, String file) {
-        if (!(document instanceof Document.Text sent)) {
-            return new Cleaned(null, null, () -> records.of((Document.Failed) document));
-        }
-        ClientRequest request = requestField == null ? ClientRequest.CLEAN : ClientRequest.in(sent, requestField);
-        Document.Text text = request.article(sent, input);
-        CleanedArticle result = text.clean(cleaner);
-        if (request.classify()) {
-            return Cleaned.formatted(
-                    result,
-                    request.details() ? detailedRecords().predictions(text, result) : PREDICTIONS.of(text, result));
-        }
-        if (!cannotClean.isEmpty()) {
-            return new Cleaned(null, null, () -> records.of(new Document.Failed(text.id(), cannotClean)));
-        }
-        if (request.details()) {
-            return Cleaned.formatted(result, detailedRecords().cleaned(text, result));
-        }
-        if (removed != null) {
-            result.removed(); // computes the reasons while this thread still holds the article's features
-        }
-        Reported reported = report.isWanted() ? reported(text, result) : null;
-        if (records.isSequential()) {
-            return new Cleaned(result, reported, () -> records.of(text, result, file));
-        }
-        Entry entry = records.of(text, result, file);
-        return new Cleaned(result, reported, () -> entry);
-    }
-
-    /** Counts and reports a record, in input order. An article without a result was written by an interrupted run. */
-    private void account(Document document, Cleaned cleaned) throws IOException {
-        if (!(document instanceof Document.Text text)) {
-            summary.addFailure();
-            return;
-        }
-        CleanedArticle result = cleaned.result();
-        if (result == null) {
-            outcomes.countResumed();
-        } else {
-            outcomes.count(result);
-        }
-        if (rejects != null) {
-            rejects.write(text, result, guard);
-        }
-        if (report.isWanted()) {
-            Reported reported =
-                    Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
-            summary.add(reported.article(), reported.templates());
-        }
-    }
-
-    private Reported reported(Document.Text text, CleanedArticle result) {
-        ReportedArticle article = ReportedArticle.of(text, cleaner, result);
-        return new Reported(usesTemplates() ? article.at(text.templateSite()) : article, article.removingTemplates());
-    }
-
-    /** Describes the file that writing a record to the output folder would destroy, if any. */
-    private Optional<String> conflict(Document.Text text, String name) throws IOException {
-        Path target = Objects.requireNonNull(folder).resolve(name);
-        String source = text.origin().file();
-        Optional<String> conflict = guard.conflict(target);
-        boolean inPlace = conflict.isPresent()
-                && OverwriteGuard.same(target, Path.of(source))
-                && InPlaceCleaning.obstacle(source, input.readOptions(), to, true)
-                        .isEmpty();
-        replacedInput |= inPlace;
-        return inPlace ? Optional.empty() : conflict;
     }
 }

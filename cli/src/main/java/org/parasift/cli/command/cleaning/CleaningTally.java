@@ -1,0 +1,67 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Template;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.output.ArticleOutcomes;
+import org.parasift.io.document.Document;
+import org.parasift.train.report.CleaningReport;
+import org.parasift.train.report.ReportedArticle;
+
+/**
+ * Adds each record of {@code clean} to the summary, the rejects and the report.
+ *
+ * @param rejects null without {@code --rejects}
+ * @param report null without {@code --report}
+ * @param usesTemplates whether the report names each article's site
+ */
+record CleaningTally(
+        ArticleCleaner cleaner,
+        ArticleOutcomes outcomes,
+        @Nullable Rejects rejects,
+        OverwriteGuard guard,
+        @Nullable CleaningReport report,
+        boolean usesTemplates) {
+    /** What the report needs of an article. */
+    record Reported(ReportedArticle article, List<Template> templates) {}
+
+    /** Prepares an article for the report, if there is one, while the worker thread still holds its analysis. */
+    @Nullable
+    Reported prepare(Document.Text text, CleanedArticle result) {
+        return report == null ? null : reported(text, result);
+    }
+
+    /** Adds a record, in input order. An article without a result was written by an interrupted run. */
+    void add(Document document, CleanedRecord cleaned) throws IOException {
+        if (!(document instanceof Document.Text text)) {
+            if (report != null) {
+                report.addFailure();
+            }
+            return;
+        }
+        CleanedArticle result = cleaned.result();
+        if (result == null) {
+            outcomes.countResumed();
+        } else {
+            outcomes.count(result);
+        }
+        if (rejects != null) {
+            rejects.write(text, result, guard);
+        }
+        if (report != null) {
+            Reported reported =
+                    Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
+            report.add(reported.article(), reported.templates());
+        }
+    }
+
+    private Reported reported(Document.Text text, CleanedArticle result) {
+        ReportedArticle article = ReportedArticle.of(text, cleaner, result);
+        return new Reported(usesTemplates ? article.at(text.templateSite()) : article, article.removingTemplates());
+    }
+}

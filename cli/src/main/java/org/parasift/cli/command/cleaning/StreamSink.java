@@ -1,0 +1,80 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.RecordOutput;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.write.CleanedRecords;
+import org.parasift.io.internal.write.CleanedRecords.Entry;
+import org.parasift.io.internal.write.JoinedTexts;
+import org.parasift.io.internal.write.JsonArray;
+
+/** Writes all cleaned records to one file or to standard output. */
+final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
+    private final RecordCleaner cleaning;
+    private final CleanedRecords records;
+    private final OutputFormat format;
+    private final RecordOutput out;
+    private final @Nullable RecordOutput spans;
+    private final JoinedTexts joined;
+    private final JsonArray array;
+
+    /**
+     * Creates a sink.
+     *
+     * @param files holds the output at index 0, which may continue an interrupted run; null for standard output
+     * @param spans receives the removed spans; null without {@code --removed}
+     */
+    StreamSink(
+            RecordCleaner cleaning,
+            CleanedRecords records,
+            OutputFormat format,
+            @Nullable OutputFiles files,
+            RecordOutput standardOutput,
+            @Nullable RecordOutput spans) {
+        this.cleaning = cleaning;
+        this.records = records;
+        this.format = format;
+        this.spans = spans;
+        out = files == null ? standardOutput : files.out(0);
+        joined =
+                files == null ? new JoinedTexts(true, false) : new JoinedTexts(files.records() == 0, files.lineOpen(0));
+        array = new JsonArray(format == OutputFormat.JSON, files != null && files.isContinued(0));
+    }
+
+    /** Cleans and writes the records of a run, and returns the exit code. */
+    int fill(DocumentRun run) throws IOException {
+        int exitCode = run.run(document -> cleaning.clean(records, document, ""), this);
+        out.flush();
+        return exitCode;
+    }
+
+    @Override
+    public void write(Document document, CleanedRecord cleaned) throws IOException {
+        Entry entry = cleaned.entry().get();
+        emit(spans == null && format == OutputFormat.TEXT ? new Entry(joined.next(entry.text()), "") : entry);
+        cleaning.tally().add(document, cleaned);
+    }
+
+    @Override
+    public void skip(Document document) throws IOException {
+        records.skip(document, text -> text.clean(cleaning.cleaner()));
+        cleaning.tally().add(document, CleanedRecord.SKIPPED);
+    }
+
+    @Override
+    public void end(Documents documents) throws IOException {
+        emit(records.end(documents.header(), documents.blank()));
+        out.write(array.end());
+    }
+
+    private void emit(Entry entry) throws IOException {
+        out.write(array.next(entry.text()));
+        if (spans != null) {
+            spans.write(entry.log());
+        }
+    }
+}
