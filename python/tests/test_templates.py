@@ -70,8 +70,19 @@ def test_an_edited_file_is_read_again(tmp_path):
     for time, decision, removed in (1, "drop", [1, 0]), (2, "keep", [0, 0]):
         file.write_text(table(decision))
         os.utime(file, (time, time))
-        result = parasift.clean_column([TALKS] * 2, sites=[URLS[0], None], templates=file, any_topic=True)
+        result = parasift.clean_column([TALKS] * 2, sites=[URLS[0], "b.example"], templates=file, any_topic=True)
         assert result["removed"] == removed
+
+
+def test_a_batch_warns_if_the_templates_do_not_fit_its_sites():
+    with parasift.Cleaner(templates=parasift.Templates(table("drop").encode()), any_topic=True) as cleaner:
+        fitting = cleaner.clean_many([TALKS, None], sites=["a.example", None])
+        assert next(fitting).removed == 1
+        with pytest.warns(parasift.ParasiftWarning, match="none of its sites is in the input.*a.example.*b.example"):
+            cleaner.clean_column([TALKS] * 2, sites=["c.example", "https://b.example/1"])
+        with pytest.warns(parasift.ParasiftWarning, match="not applied to 2 articles without a site"):
+            list(cleaner.classify_many([TALKS] * 2))
+        assert [result.outcome for result in fitting] == ["no-text"]
 
 
 def test_an_invalid_file_or_value_is_named(tmp_path):

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import dataclasses
 import threading
+import uuid
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, Literal
 
@@ -30,10 +32,12 @@ class Cleaner:
     """
 
     _has_topic_option = False  # for pickles of version 0.3
+    _has_templates = False
 
     def __init__(self, **options: Unpack[Options]) -> None:
         self._process = _process.Process(arguments(options), file_times(options), templates=template_content(options))
         self._has_topic_option = has_topic_option(options)
+        self._has_templates = options.get("templates") is not None
 
     def clean(self, text: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
         """Removes boilerplate from an article with one paragraph per line.
@@ -79,7 +83,7 @@ class Cleaner:
         if errors not in ("raise", "keep"):
             raise ValueError(f"errors is {errors!r} (expected 'raise' or 'keep')")
         rows = _batches.rows(texts, titles=titles, sites=sites)
-        answers = _batches.answers(self._process, rows, Request(html, details=spans).encode)
+        answers = self._answers(rows, Request(html, details=spans))
         if errors == "keep":
             return (self._cleaned_or_kept(answer) for answer in answers)
         return (answer.read_in_batch(self._cleaned) for answer in answers)
@@ -98,7 +102,7 @@ class Cleaner:
         A missing text has no paragraphs.
         """
         rows = _batches.rows(texts, titles=titles, sites=sites)
-        answers = _batches.answers(self._process, rows, Request(html, classify=True).encode)
+        answers = self._answers(rows, Request(html, classify=True))
         return (answer.read_in_batch(_records.paragraphs) for answer in answers)
 
     def clean_column(
@@ -132,6 +136,14 @@ class Cleaner:
         """
         self._process.close()
 
+    def _answers(self, rows: Iterator[_batches.Row], request: Request) -> Iterator[_batches.Answer]:
+        """Yields the answer to each row, and then warns if the templates did not fit the sites of the rows."""
+        batch = uuid.uuid4().hex if self._has_templates else ""
+        yield from _batches.answers(self._process, rows, dataclasses.replace(request, batch=batch).encode)
+        if batch:
+            for message in _records.warnings(self._call(_records.end_of_batch(batch))):
+                warn(f"templates: {message}")
+
     def _call(self, request: bytes) -> bytes:
         return self._process.exchange([request])[0]
 
@@ -159,6 +171,7 @@ def shared(options: Options) -> Cleaner:
     cleaner = Cleaner.__new__(Cleaner)
     cleaner._process = _process.shared(arguments(options), file_times(options), template_content(options))
     cleaner._has_topic_option = has_topic_option(options)
+    cleaner._has_templates = options.get("templates") is not None
     return cleaner
 
 

@@ -27,13 +27,26 @@ class Request:
     html: bool = False
     classify: bool = False
     details: bool = True
+    batch: str = ""
 
     def encode(self, text: object, title: object, site: object) -> bytes:
-        flags = {"classify": self.classify, "details": self.details}
+        flags: dict[str, object] = {"classify": self.classify, "details": self.details}
+        if self.batch:
+            flags["batch"] = self.batch
         if self.html and not is_missing(text):
             flags.update(page=True, utf8=isinstance(text, str))
             text = base64.b64encode(_page_bytes(text)).decode("ascii")
         return line({**fields(text, title=title, site=site), REQUEST_FIELD: flags})
+
+
+def end_of_batch(batch: str) -> bytes:
+    """Returns the request for the warnings on a batch, all of whose articles have been answered."""
+    return line({"text": "", REQUEST_FIELD: {"batch": batch, "ends_batch": True}})
+
+
+def warnings(answer: bytes) -> list[str]:
+    """Returns the messages in the answer to end_of_batch."""
+    return [warning["message"] for warning in json.loads(answer)["warnings"]]
 
 
 def fields(text: object, **metadata: object) -> dict[str, object]:

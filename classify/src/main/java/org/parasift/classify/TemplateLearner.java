@@ -65,9 +65,11 @@ public final class TemplateLearner {
      * @param articles the number of articles that were read
      * @param sites the number of named sites
      * @param withoutSite the number of articles without a site
+     * @param largestSite the number of articles with text on the site that has the most
      * @param omitted the number of recurring lines that were left out, the rarest first, to stay within the size limit
      */
-    public record Result(SiteTemplates templates, long articles, int sites, long withoutSite, long omitted) {}
+    public record Result(
+            SiteTemplates templates, long articles, int sites, long withoutSite, int largestSite, long omitted) {}
 
     private TemplateLearner(ParagraphClassifier classifier) {
         this.classifier = classifier;
@@ -116,7 +118,13 @@ public final class TemplateLearner {
             }));
         }
         SiteTemplates templates = SiteTemplates.of(candidates.decide(TemplateModel.builtIn()));
-        return new Result(templates, totals.articles(), totals.sites(), totals.withoutSite(), candidates.omitted());
+        return new Result(
+                templates,
+                totals.articles(),
+                totals.sites(),
+                totals.withoutSite(),
+                totals.largestSite(),
+                candidates.omitted());
     }
 
     private String dropLabel() {

@@ -1,6 +1,7 @@
 package org.parasift.spark;
 
 import java.util.Iterator;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.spark.broadcast.Broadcast;
@@ -13,10 +14,12 @@ import org.parasift.io.document.Document;
 final class ClassifiedRows {
     final TaskReport report = new TaskReport();
     private final RowClassifier classifier;
+    private final Set<String> templateSites;
     private final CollectionAccumulator<TaskReport> reports;
 
     ClassifiedRows(Broadcast<SharedModel> model, CollectionAccumulator<TaskReport> reports) {
         this.classifier = new RowClassifier(model.value().cleaner());
+        this.templateSites = model.value().templateSites();
         this.reports = reports;
     }
 
@@ -43,6 +46,7 @@ final class ClassifiedRows {
         if (document instanceof Document.Text text && wrong.isEmpty()) {
             values[1] = text.article().text();
             results = classifier.classify(text);
+            report.sites.add(text::templateSite, templateSites);
         } else {
             report.fail(wrong);
             results = RowClassifier.failed(wrong);

@@ -11,8 +11,7 @@ import org.apache.spark.SparkConf;
 import org.apache.spark.sql.SparkSession;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
-import org.parasift.classify.Template;
-import org.parasift.classify.TemplateLearner;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.cli.Main;
 import org.parasift.cli.Parasift;
 import org.parasift.cli.command.ArticleOptions;
@@ -22,6 +21,8 @@ import org.parasift.cli.command.ModelOption;
 import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
+import org.parasift.cli.internal.LearningSummary;
+import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.ReadOptions;
@@ -97,7 +98,7 @@ public final class ClassifyCorpus implements Callable<Integer> {
     @Option(
             names = {"--learn-templates", "--site-memory"},
             description = "First find the lines that recur on each site, and remove those that are boilerplate."
-                    + " They are saved as OUT/_templates.csv.")
+                    + " They are saved as OUT/_templates.csv. The rows of a --templates file take precedence.")
     private boolean learnTemplates;
 
     @Option(
@@ -120,6 +121,9 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Spec
     private @Nullable CommandSpec spec;
+
+    /** The rows of the {@code --templates} file, once the model has been read. */
+    private SiteTemplates templateFile = SiteTemplates.NONE;
 
     private ClassifyCorpus(Console console) {
         this.console = console;
@@ -149,11 +153,6 @@ public final class ClassifyCorpus implements Callable<Integer> {
         if (rejects != null && !skipOffTopic) {
             throw new ParameterException(
                     Objects.requireNonNull(spec).commandLine(), "--rejects requires --skip-off-topic");
-        }
-        if (learnTemplates && typed("--templates").isPresent()) {
-            throw new ParameterException(
-                    Objects.requireNonNull(spec).commandLine(),
-                    "--learn-templates cannot be combined with --templates; learn first, then edit OUT/_templates.csv");
         }
         requireVersion(org.apache.spark.package$.MODULE$.SPARK_VERSION());
         boolean own = SparkSession.getDefaultSession().isEmpty();
@@ -195,7 +194,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
             return read;
         }
         model.requireTemplateSupport(read);
-        return SharedModel.withTemplates(read, templates.get(), spark);
+        templateFile = SharedModel.readTemplates(templates.get(), spark);
+        return read.withTemplates(read.templates().plus(templateFile));
     }
 
     /** Returns an option's value as it was typed, because a {@code Path} collapses the slashes of {@code hdfs://host}. */
@@ -234,43 +234,28 @@ public final class ClassifyCorpus implements Callable<Integer> {
         }
         // Loaded with -m, the saved model then classifies web pages as the built-in one does.
         Model shared = learnTemplates && model.isBuiltIn() ? read.withBuiltInMarkup() : read;
+        TemplateCoverage coverage = new TemplateCoverage(typed("--templates").orElse(""), templateFile);
         CorpusRun run = new CorpusRun(
                 spark,
                 articles.readOptions(),
-                SharedModel.of(shared, pages, rescue, spark),
+                SharedModel.of(shared, pages, rescue, coverage.sites(), spark),
                 output,
                 skipped,
                 to == To.PARQUET ? "parquet" : "json",
                 Folders.of(files));
-        SiteLearning learning = learnTemplates ? new SiteLearning(this::describe) : null;
+        SiteLearning learning = learnTemplates
+                ? new SiteLearning(templateFile, result -> LearningSummary.print(result, console))
+                : null;
         TaskReport report = run.run(files, partSize > 0 ? partSize : Slice.size(files), learning, command);
         console.tell(report.notices, report.replaced);
         report.reasons.forEach(console::complain);
+        coverage.warn(report.sites, console);
         console.counts().add(report.records);
         report.failed.forEach(console.counts()::fail);
         RescueOptions.tellUnmatched(rescue, console, report.rescuedIds);
         console.counts()
                 .tell(skipOffTopic ? "; " + Figures.count(report.skipped, "off-topic article") + " left out" : "");
         return report.failed.isEmpty() || !articles.strict() ? ExitCode.DONE : ExitCode.BAD_INPUT;
-    }
-
-    private void describe(TemplateLearner.Result result) {
-        long all = result.templates().list().size();
-        long dropped = result.templates().list().stream()
-                .filter(template -> template.action() == Template.Action.DROP)
-                .count();
-        int sites = result.sites() + (result.withoutSite() > 0 ? 1 : 0);
-        console.say("learned   " + Figures.count(dropped, "line") + " to drop and "
-                + Figures.count(all - dropped, "other recurring line") + " in "
-                + Figures.count(result.articles(), "article") + " of " + Figures.count(sites, "site"));
-        if (result.omitted() > 0) {
-            console.complain("omitted the " + Figures.count(result.omitted(), "rarest recurring line")
-                    + " to stay within the size limit; split the input by site to include all");
-        }
-        if (result.withoutSite() > 0) {
-            console.complain(Figures.count(result.withoutSite(), "article")
-                    + " without a site or URL counted as one site, whose templates apply to every site");
-        }
     }
 
     static void requireVersion(String version) throws IOException {

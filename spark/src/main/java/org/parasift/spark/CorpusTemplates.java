@@ -1,10 +1,12 @@
 package org.parasift.spark;
 
+import static org.apache.spark.sql.functions.coalesce;
 import static org.apache.spark.sql.functions.col;
-import static org.apache.spark.sql.functions.count;
-import static org.apache.spark.sql.functions.count_distinct;
 import static org.apache.spark.sql.functions.count_if;
+import static org.apache.spark.sql.functions.lit;
+import static org.apache.spark.sql.functions.max;
 import static org.apache.spark.sql.functions.not;
+import static org.apache.spark.sql.functions.sum;
 import static org.apache.spark.sql.functions.when;
 
 import java.util.List;
@@ -28,6 +30,7 @@ import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.Observation;
 import org.parasift.classify.internal.template.TemplateModel;
+import org.parasift.cli.internal.ArticlePages;
 import org.parasift.io.document.Document;
 import org.parasift.text.Article;
 
@@ -70,10 +73,11 @@ final class CorpusTemplates {
                 totals.getLong(0),
                 Math.toIntExact(totals.getLong(1)),
                 totals.getLong(2),
+                Math.toIntExact(totals.getLong(3)),
                 candidates.omitted());
     }
 
-    /** Adds the recurring lines to the candidates. Returns the numbers of articles, sites and articles without a site. */
+    /** Adds the recurring lines to the candidates. Returns the numbers of articles, sites, articles without a site and articles of the largest site. */
     private static Row countLines(ArticleScan corpus, Candidates candidates) {
         Dataset<Row> lines = corpus.map(
                 LineAggregation.LINES,
@@ -83,13 +87,23 @@ final class CorpusTemplates {
         try {
             Column unnamed = col("site").equalTo("");
             Row totals = lines.where(col("opensArticle"))
-                    .agg(count("*"), count_distinct(when(not(unnamed), col("site"))), count_if(unnamed))
+                    .groupBy("site")
+                    .count()
+                    .agg(
+                            orZero(sum("count")),
+                            count_if(not(unnamed)),
+                            orZero(sum(when(unnamed, col("count")))),
+                            orZero(max("count")))
                     .first();
             fetch(LineAggregation.recurring(lines), row -> candidates.add(LineAggregation.counts(row)));
             return totals;
         } finally {
             lines.unpersist();
         }
+    }
+
+    private static Column orZero(Column aggregate) {
+        return coalesce(aggregate, lit(0L));
     }
 
     private static Stream<Row> observe(Stream<Document.Text> articles, ExampleArticles examples, SharedModel model) {
@@ -104,12 +118,7 @@ final class CorpusTemplates {
             Document.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
         String site = text.templateSite();
         Article article = text.article();
-        // With --whole, the article does not have the paragraphs of its page.
-        ParagraphClassifier own = text.origin()
-                .page()
-                .filter(page -> page.article().paragraphs().equals(article.paragraphs()))
-                .map(classifier::forPage)
-                .orElse(classifier);
+        ParagraphClassifier own = ArticlePages.of(text).map(classifier::forPage).orElse(classifier);
         List<Verdict> verdicts = own.forSite(() -> site).classify(article);
         return examples.observe(
                 site, article, verdicts, classifier.model().policy().dropLabel());

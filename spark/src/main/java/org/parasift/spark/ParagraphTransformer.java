@@ -210,7 +210,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private Model withTemplates(Model read, SparkSession spark) {
         String file = getOrDefault(templates);
         try {
-            return file.isEmpty() ? read : SharedModel.withTemplates(read, file, spark);
+            return file.isEmpty()
+                    ? read
+                    : read.withTemplates(read.templates().plus(SharedModel.readTemplates(file, spark)));
         } catch (IOException e) {
             throw new UncheckedIOException(file, e);
         }

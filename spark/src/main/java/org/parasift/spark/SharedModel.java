@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
+import java.util.Set;
 import org.apache.hadoop.fs.Path;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
@@ -28,9 +30,11 @@ final class SharedModel implements Serializable {
     private final byte[] bytes;
     private final MarkupChoice pages;
     private final Rescue rescue;
+    private final HashSet<String> templateSites;
     private transient @Nullable ParagraphClassifier classifier;
 
-    private SharedModel(byte[] bytes, Model model, MarkupChoice pages, Rescue rescue) {
+    private SharedModel(byte[] bytes, Model model, MarkupChoice pages, Rescue rescue, Set<String> templateSites) {
+        this.templateSites = new HashSet<>(templateSites);
         this.rescue = rescue;
         this.pages = pages;
         this.bytes = bytes;
@@ -48,12 +52,10 @@ final class SharedModel implements Serializable {
         }
     }
 
-    /** Adds the templates in a file to those of a model. The file is found as in {@link #read}. */
-    static Model withTemplates(Model model, String name, SparkSession spark) throws IOException {
+    /** Reads a template file, which is found as in {@link #read}. */
+    static SiteTemplates readTemplates(String name, SparkSession spark) throws IOException {
         File local = new File(name);
-        SiteTemplates added =
-                local.exists() ? TemplateFile.read(local.toPath()) : TemplateFile.read(open(name, spark), name);
-        return model.withTemplates(model.templates().plus(added));
+        return local.exists() ? TemplateFile.read(local.toPath()) : TemplateFile.read(open(name, spark), name);
     }
 
     private static InputStream open(String name, SparkSession spark) throws IOException {
@@ -63,19 +65,20 @@ final class SharedModel implements Serializable {
 
     /** Broadcasts another text model with the same settings. */
     Broadcast<SharedModel> with(Model other, SparkSession spark) {
-        return of(other, pages, rescue, spark);
+        return of(other, pages, rescue, templateSites, spark);
     }
 
     /** Broadcasts a model and the settings for web pages. */
     static Broadcast<SharedModel> of(Model model, MarkupChoice pages, SparkSession spark) {
-        return of(model, pages, Rescue.NONE, spark);
+        return of(model, pages, Rescue.NONE, Set.of(), spark);
     }
 
-    /** Broadcasts a model, the settings for web pages and the exemptions from the topic filter. */
-    static Broadcast<SharedModel> of(Model model, MarkupChoice pages, Rescue rescue, SparkSession spark) {
+    /** Broadcasts a model, the settings for web pages, the exemptions from the topic filter and the sites of the template file. */
+    static Broadcast<SharedModel> of(
+            Model model, MarkupChoice pages, Rescue rescue, Set<String> templateSites, SparkSession spark) {
         try {
             return JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(bytes(model), model, pages, rescue));
+                    .broadcast(new SharedModel(bytes(model), model, pages, rescue, templateSites));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -83,6 +86,10 @@ final class SharedModel implements Serializable {
 
     Rescue rescue() {
         return rescue;
+    }
+
+    Set<String> templateSites() {
+        return templateSites;
     }
 
     ArticleCleaner cleaner() {

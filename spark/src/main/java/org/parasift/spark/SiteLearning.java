@@ -4,14 +4,17 @@ import java.util.function.Consumer;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.parasift.classify.Model;
+import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
+import org.parasift.cli.internal.TemplateOverrides;
 
 /**
  * Implements {@code --learn-templates}: adds the lines that recur in a corpus to a model.
  *
+ * @param file the rows of the {@code --templates} file, which the model already has and which take precedence
  * @param listener receives the templates as soon as they are learned
  */
-record SiteLearning(Consumer<TemplateLearner.Result> listener) {
+record SiteLearning(SiteTemplates file, Consumer<TemplateLearner.Result> listener) {
     /** Returns the model with the corpus's templates and, if its features use one, a memory of the recurring lines. */
     Model learn(ArticleScan corpus, Broadcast<SharedModel> shared, JavaSparkContext context) {
         Model model = shared.value().classifier().model();
@@ -23,6 +26,6 @@ record SiteLearning(Consumer<TemplateLearner.Result> listener) {
         }
         TemplateLearner.Result learned = CorpusTemplates.learn(corpus, shared, context);
         listener.accept(learned);
-        return model.withTemplates(model.templates().plus(learned.templates()));
+        return model.withTemplates(model.templates().plus(TemplateOverrides.learnedUnder(file, learned.templates())));
     }
 }

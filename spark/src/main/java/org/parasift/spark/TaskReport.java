@@ -3,6 +3,7 @@ package org.parasift.spark;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.TreeMap;
+import org.parasift.cli.internal.SiteMatches;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Notices;
 
@@ -16,6 +17,7 @@ final class TaskReport implements Serializable {
     final ArrayList<String> reasons = new ArrayList<>();
 
     final Notices notices = new Notices();
+    final SiteMatches sites = new SiteMatches();
 
     /** The ids from {@code --keep-ids} that are in the output. Only the driver sets this and {@link #skipped}. */
     final ArrayList<String> rescuedIds = new ArrayList<>();
@@ -37,13 +39,14 @@ final class TaskReport implements Serializable {
         other.failed.forEach((cause, count) -> failed.merge(cause, count, Long::sum));
         other.reasons.stream().limit(REASONS - reasons.size()).forEach(reasons::add);
         notices.addAll(other.notices);
+        sites.addAll(other.sites);
         records += other.records;
         replaced += other.replaced;
     }
 
-    /** The number of records, and a line for each cause of failures. */
+    /** A line with the number of records and the counts of their sites, and a line for each cause of failures. */
     String counts() {
-        StringBuilder text = new StringBuilder().append(records);
+        StringBuilder text = new StringBuilder().append(records).append(' ').append(sites.format());
         failed.forEach(
                 (cause, count) -> text.append('\n').append(count).append(' ').append(cause.replace('\n', ' ')));
         return text.toString();
@@ -53,7 +56,11 @@ final class TaskReport implements Serializable {
     static TaskReport ofCounts(String text) {
         TaskReport report = new TaskReport();
         String[] lines = text.split("\n", -1);
-        report.records = text.isEmpty() ? 0 : Long.parseLong(lines[0]);
+        String[] first = lines[0].split(" ", 2);
+        report.records = text.isEmpty() ? 0 : Long.parseLong(first[0]);
+        if (first.length > 1) { // earlier versions wrote only the number of records
+            report.sites.addAll(SiteMatches.parse(first[1]));
+        }
         for (int i = 1; i < lines.length; i++) {
             int blank = lines[i].indexOf(' ');
             report.failed.put(lines[i].substring(blank + 1), Long.parseLong(lines[i].substring(0, blank)));

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
@@ -165,8 +166,43 @@ class TemplatesTest {
     @Test
     void aCorpusWithoutRecurringLinesHasAnEmptyTable() throws IOException {
         Path out = folder.resolve("out");
-        run(Files.writeString(folder.resolve("a.txt"), "Talks go on."), out, "--learn-templates");
+        Local.Run run = run(Files.writeString(folder.resolve("a.txt"), "Talks go on."), out, "--learn-templates");
         assertThat(templates(out)).isEmpty();
+        assertThat(run.err()).contains("no site has 3 articles");
+    }
+
+    @Test
+    void theRowsOfAFileTakePrecedenceOverLearnedTemplates() throws IOException {
+        Path file = folder.resolve("t.csv");
+        Files.writeString(file, "site,line,decision\na.example,\"" + FOOTER + "\",auto\n");
+        Path out = folder.resolve("out");
+        Local.Run run = run(corpus, out, "--templates", file, "--learn-templates");
+        assertThat(cleaned(out, "url like '%a.example%'")).anyMatch(text -> text.contains(FOOTER));
+        assertThat(cleaned(out, "parasift_url like '%pages.example%'")).noneMatch(text -> text.contains(FOOTER));
+        assertThat(run.err()).doesNotContain("none of its sites");
+    }
+
+    @Test
+    void aFileForOtherSitesGivesTheWarningsOfTheCommandLine() throws IOException {
+        Path file = Files.writeString(folder.resolve("t.csv"), "site,line,decision\nz.example,Follow us,drop\n");
+        List<String> expected = Local.parasift("clean", corpus, "--templates", file)
+                .err()
+                .lines()
+                .filter(line -> line.contains("t.csv"))
+                .toList();
+        assertThat(expected).hasSize(2).anyMatch(line -> line.contains("none of its sites"));
+        assertThat(run(corpus, folder.resolve("out"), "--templates", file, "--part-size=8k")
+                        .err()
+                        .lines())
+                .containsAll(expected);
+    }
+
+    @Test
+    void theCountsOfAFinishedBatchIncludeItsSites() {
+        TaskReport report = new TaskReport();
+        List.of("a.example", "", "Daily News").forEach(site -> report.sites.add(() -> site, Set.of("a.example")));
+        assertThat(TaskReport.ofCounts(report.counts()).sites.format()).isEqualTo("1 1 daily news");
+        assertThat(TaskReport.ofCounts("7").records).isEqualTo(7);
     }
 
     @Test
@@ -226,9 +262,6 @@ class TemplatesTest {
                                 folder.resolve("absent.csv").toUri())
                         .err())
                 .contains("absent.csv");
-        assertThat(attempt(corpus, out, "--templates", invalid, "--learn-templates")
-                        .err())
-                .contains("cannot be combined");
         assertThat(out).doesNotExist();
     }
 

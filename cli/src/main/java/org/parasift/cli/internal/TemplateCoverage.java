@@ -1,11 +1,14 @@
 package org.parasift.cli.internal;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
-import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.train.corpus.Corpus;
@@ -16,9 +19,7 @@ import org.parasift.train.corpus.InputException;
 public final class TemplateCoverage {
     private final String file;
     private final NavigableSet<String> sites = new TreeSet<>();
-    private boolean matched;
-    private String otherSite = "";
-    private long withoutSite;
+    private final SiteMatches matches = new SiteMatches();
 
     /** Creates a check for the templates that were read from a file. */
     public TemplateCoverage(String file, SiteTemplates templates) {
@@ -29,19 +30,14 @@ public final class TemplateCoverage {
                 .forEach(sites::add);
     }
 
+    /** Returns the sites that the file names. */
+    public Set<String> sites() {
+        return Collections.unmodifiableSet(sites);
+    }
+
     /** Counts an article. Its site or URL is looked up only if the file names sites. */
     public void add(Supplier<String> site) {
-        if (sites.isEmpty()) {
-            return;
-        }
-        String name = SiteNames.normalize(site.get());
-        if (name.isEmpty()) {
-            withoutSite++;
-        } else if (sites.contains(name)) {
-            matched = true;
-        } else if (otherSite.isEmpty()) {
-            otherSite = name;
-        }
+        matches.add(site, sites);
     }
 
     /** Counts the articles of labelled data and prints the warnings. */
@@ -52,15 +48,27 @@ public final class TemplateCoverage {
 
     /** Prints the warnings, if there are any. */
     public void warn(Console console) {
-        if (!matched && !otherSite.isEmpty()) {
-            console.complain(file + ": none of its sites is in the input (it has " + InputException.quote(sites.first())
+        warn(matches, console);
+    }
+
+    /** Prints the warnings on articles that were counted elsewhere. */
+    public void warn(SiteMatches counted, Console console) {
+        warnings(counted).forEach(warning -> console.complain(file + ": " + warning));
+    }
+
+    /** Returns the warnings on some articles, without the name of the file. */
+    public List<String> warnings(SiteMatches counted) {
+        List<String> warnings = new ArrayList<>();
+        if (counted.matching() == 0 && !counted.otherSite().isEmpty()) {
+            warnings.add("none of its sites is in the input (it has " + InputException.quote(sites.first())
                     + (sites.size() > 1 ? " and " + Figures.grouped(sites.size() - 1) + " more" : "")
-                    + "; the first article with a site has " + InputException.quote(otherSite) + ")");
+                    + "; one site of the input is " + InputException.quote(counted.otherSite()) + ")");
         }
-        if (withoutSite > 0) {
-            console.complain(file + ": the templates of named sites were not applied to "
-                    + Figures.count(withoutSite, "article")
-                    + " without a site (add a site or url field, or clear the site column of the file)");
+        if (counted.withoutSite() > 0) {
+            warnings.add("the templates of named sites were not applied to "
+                    + Figures.count(counted.withoutSite(), "article")
+                    + " without a site (give each article a site or URL, or clear the site column of the file)");
         }
+        return warnings;
     }
 }

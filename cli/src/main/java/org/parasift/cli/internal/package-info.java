@@ -1,4 +1,4 @@
-/** Code that several commands share and that is not API: {@link org.parasift.cli.internal.TemplateCoverage}. */
+/** Code for site templates that several commands and the Spark job share. Internal: not part of the API. */
 @NullMarked
 package org.parasift.cli.internal;
 

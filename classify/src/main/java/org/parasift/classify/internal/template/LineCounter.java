@@ -35,8 +35,9 @@ public final class LineCounter implements Closeable {
      * The size of a corpus.
      *
      * @param sites the number of named sites
+     * @param largestSite the greatest number of articles with words on one site
      */
-    public record Totals(long articles, int sites, long withoutSite) {}
+    public record Totals(long articles, int sites, long withoutSite, int largestSite) {}
 
     /** Adds an article, and throws {@link UncheckedIOException} if a temporary file fails. */
     public synchronized void add(ArticleLines article) {
@@ -83,7 +84,8 @@ public final class LineCounter implements Closeable {
             });
             sums.forEach((key, sum) -> recurring.accept(sum.counts(key, totals.get(sum.site))));
         }
-        return new Totals(read, siteNames.size() - (withoutSite > 0 ? 1 : 0), withoutSite);
+        int largest = totals.stream().mapToInt(LineCounts.Site::articles).max().orElse(0);
+        return new Totals(read, siteNames.size() - (withoutSite > 0 ? 1 : 0), withoutSite, largest);
     }
 
     private long[] weights() throws IOException {

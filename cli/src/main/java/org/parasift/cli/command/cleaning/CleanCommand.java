@@ -15,6 +15,7 @@ import org.parasift.cli.command.NoModelException;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.internal.TemplateOverrides;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
@@ -173,7 +174,7 @@ public final class CleanCommand extends ArticleCommand {
             write(readings, describeRun());
         }
         console.out().flush();
-        if (requestField == null) { // a client's pages declare their sites only after they are counted
+        if (requestField == null) { // a client asks for the warnings on each of its batches
             coverage.warn(console);
         }
         if (usesTemplates()) {
@@ -328,7 +329,9 @@ public final class CleanCommand extends ArticleCommand {
     private RecordCleaner recordCleaner() {
         CleaningTally tally = new CleaningTally(
                 cleaner, outcomes, rejects, guard, report.isWanted() ? summary : null, usesTemplates());
-        return new RecordCleaner(cleaner, input, detailedRecords(), tally, requestField, cannotClean, removed != null);
+        ClientBatches batches = new ClientBatches(coverage);
+        return new RecordCleaner(
+                cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);
     }
 
     /** Returns the output for removed spans, or null without --removed. */

@@ -24,9 +24,11 @@ import org.parasift.train.io.JsonObject;
  * @param page whether the text is a web page in Base64. The reader leaves it alone, so it is parsed once, on a worker
  *     thread.
  * @param utf8 whether the page is in UTF-8, whatever it declares; otherwise its charset is detected as for a file
+ * @param batch names the articles whose sites are checked together, or is empty; see {@link ClientBatches}
+ * @param endsBatch whether the record has no article and asks for the warnings on its batch
  */
-record ClientRequest(boolean classify, boolean details, boolean page, boolean utf8) {
-    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false);
+record ClientRequest(boolean classify, boolean details, boolean page, boolean utf8, String batch, boolean endsBatch) {
+    static final ClientRequest CLEAN = new ClientRequest(false, false, false, false, "", false);
 
     /** Reads the request in a field of a record. A record without one is cleaned. */
     static ClientRequest in(Document.Text record, String field) {
@@ -42,7 +44,9 @@ record ClientRequest(boolean classify, boolean details, boolean page, boolean ut
                 request.asBoolean() || request.path("classify").asBoolean(),
                 request.path("details").asBoolean(),
                 request.path("page").asBoolean(),
-                request.path("utf8").asBoolean());
+                request.path("utf8").asBoolean(),
+                request.path("batch").asText(""),
+                request.path("ends_batch").asBoolean());
     }
 
     /** Returns the article that a record holds. A page without text gives an article without paragraphs. */

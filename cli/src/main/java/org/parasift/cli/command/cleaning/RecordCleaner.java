@@ -24,6 +24,7 @@ record RecordCleaner(
         DetailedRecords detailed,
         CleaningTally tally,
         @Nullable String requestField,
+        ClientBatches batches,
         String cannotClean,
         boolean logsRemoved) {
     private static final PredictionRecords PREDICTIONS =
@@ -37,6 +38,12 @@ record RecordCleaner(
         ClientRequest request = requestField == null ? ClientRequest.CLEAN : ClientRequest.in(sent, requestField);
         Document.Text text = request.article(sent, input);
         CleanedArticle result = text.clean(cleaner);
+        if (request.endsBatch()) {
+            return CleanedRecord.formatted(result, batches.end(request.batch()));
+        }
+        if (!request.batch().isEmpty()) {
+            batches.add(request.batch(), text);
+        }
         if (request.classify()) {
             return CleanedRecord.formatted(
                     result, request.details() ? detailed.predictions(text, result) : PREDICTIONS.of(text, result));

@@ -1,4 +1,4 @@
-package org.parasift.cli.command.cleaning;
+package org.parasift.cli.internal;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,7 +17,7 @@ import org.parasift.classify.internal.template.TemplateKeys;
  * Gives the rows of a template file precedence over learned templates. Combining the two sets is not enough, because a template
  * for the article's own site, a stricter match and keeping all take precedence within a set.
  */
-final class TemplateOverrides {
+public final class TemplateOverrides {
     private final TemplateKeys keys = new TemplateKeys();
 
     /** The lines that the file leaves to the model. */
@@ -51,7 +51,7 @@ final class TemplateOverrides {
     }
 
     /** Returns the templates to add to those of the file, so that the learned ones apply only where the file is silent. */
-    static SiteTemplates learnedUnder(SiteTemplates file, SiteTemplates learned) {
+    public static SiteTemplates learnedUnder(SiteTemplates file, SiteTemplates learned) {
         if (file.isEmpty()) {
             return learned;
         }

@@ -1,0 +1,39 @@
+package org.parasift.cli.command.cleaning;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.parasift.cli.internal.SiteMatches;
+import org.parasift.cli.internal.TemplateCoverage;
+import org.parasift.io.document.Document;
+import org.parasift.train.io.JsonWriter;
+
+/**
+ * Checks the sites in each batch of a client against the template file. The batches of several threads or generators may be
+ * interleaved, so each has a name. Thread-safe.
+ */
+final class ClientBatches {
+    private final TemplateCoverage coverage;
+    private final Map<String, SiteMatches> open = new HashMap<>();
+
+    ClientBatches(TemplateCoverage coverage) {
+        this.coverage = coverage;
+    }
+
+    /** Counts an article of a batch, unless its text is missing. */
+    synchronized void add(String batch, Document.Text text) {
+        if (!text.article().paragraphs().isEmpty()) {
+            open.computeIfAbsent(batch, absent -> new SiteMatches()).add(text::templateSite, coverage.sites());
+        }
+    }
+
+    /** Ends a batch whose articles have all been answered, and returns its warnings as a line of JSON. */
+    synchronized String end(String batch) {
+        SiteMatches matches = Objects.requireNonNullElseGet(open.remove(batch), SiteMatches::new);
+        List<JsonWriter> warnings = coverage.warnings(matches).stream()
+                .map(warning -> new JsonWriter().put("message", warning))
+                .toList();
+        return new JsonWriter().put("warnings", warnings) + "\n";
+    }
+}

@@ -1,0 +1,17 @@
+package org.parasift.cli.internal;
+
+import java.util.Optional;
+import org.parasift.classify.WebPage;
+import org.parasift.io.document.Document;
+
+/** Finds the markup with which template learning scores an article. */
+public final class ArticlePages {
+    private ArticlePages() {}
+
+    /** Returns the page of a record, unless the article has other paragraphs than the page, as with {@code --whole}. */
+    public static Optional<WebPage> of(Document.Text text) {
+        return text.origin().page().filter(page -> page.article()
+                .paragraphs()
+                .equals(text.article().paragraphs()));
+    }
+}
