@@ -1,15 +1,16 @@
-"""Builds Parasift's table of multilingual subword vectors from public models. See docs/reference/vectors.md."""
+"""Builds the vector table multilingual-1 from public models. See docs/reference/vectors.md."""
 
 import argparse
-import struct
 from collections.abc import Sequence
 from pathlib import Path
 
 import numpy as np
 from huggingface_hub import hf_hub_download
 
+import formats
+from concepts import Concepts
 from encoder import Encoder, Floats
-from vocabulary import WORD_START, Entry, Unigram, select, wordpiece_words
+from vocabulary import Entry, Unigram, select, wordpiece_words
 
 ENCODER = ("sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2", "e8f8c211226b894fcb81acc59f3b34ba3efd5f42")
 
@@ -30,10 +31,6 @@ WHITENING = 0.2
 SMOOTHING = 3e-5
 """The parameter of smooth inverse frequency weighting: an entry with this probability has half the weight."""
 
-NEIGHBOURS = 6
-"""The number of English words that are listed for each entry."""
-
-MAX_LEVEL = 7
 CHUNK = 10_000
 
 
@@ -46,14 +43,16 @@ def main() -> None:
 
     multilingual, english = (wordpiece_words(download(source, "tokenizer.json")) for source in WORD_LISTS)
     entries = select(Unigram(download(ENCODER, "tokenizer.json")), multilingual + english)
-    encoder = Encoder(download(ENCODER, "model.safetensors"))
+    encoder = Encoder(download(ENCODER, "model.safetensors"), quantized=False)
     chunks = []
     for start in range(0, len(entries), CHUNK):
         print(f"encoding {start:,} of {len(entries):,}", flush=True)
         chunks.append(encoder.encode([entry.ids for entry in entries[start : start + CHUNK]]))
     vectors = reduce(entries, np.concatenate(chunks))
-    (output / "multilingual-1.bin").write_bytes(serialize(entries, vectors))
-    (output / "multilingual-1-concepts.bin").write_bytes(concepts(entries, vectors, english))
+    texts = [entry.text for entry in entries]
+    (output / "multilingual-1.bin").write_bytes(formats.table(texts, vectors))
+    concepts = Concepts(texts, vectors, english)
+    (output / "multilingual-1-concepts.bin").write_bytes(concepts.header() + concepts.nearest(vectors))
 
 
 def download(source: tuple[str, str], file: str) -> Path:
@@ -74,34 +73,6 @@ def reduce(entries: Sequence[Entry], encoded: Floats) -> Floats:
     weights = SMOOTHING / (SMOOTHING + np.exp([entry.log_probability for entry in entries]))
     weighted: Floats = projected * weights[:, None].astype(np.float32)
     return weighted
-
-
-def serialize(entries: Sequence[Entry], vectors: Floats) -> bytes:
-    """Quantizes the vectors to four bits and returns them in the format that VectorTable reads."""
-    scales = np.abs(vectors).max(axis=1) / MAX_LEVEL
-    levels = np.rint(vectors / scales[:, None]).astype(np.int8).view(np.uint8) & 0xF
-    text = "\n".join(entry.text for entry in entries).encode()
-    header = struct.pack(">4sii?i", b"PSV1", vectors.shape[1], len(entries), True, len(text))
-    rows: bytes = (levels[:, 0::2] << 4 | levels[:, 1::2]).tobytes()
-    return header + text + bytes(scales.astype(">f4").tobytes()) + rows
-
-
-def concepts(entries: Sequence[Entry], vectors: Floats, english: Sequence[str]) -> bytes:
-    """Returns the nearest English words of each entry and their cosines, in the format that Concepts reads."""
-    words = {WORD_START + word for word in english if len(word) > 1 and word.isascii()}
-    unit = vectors / np.linalg.norm(vectors, axis=1, keepdims=True)
-    anchors = unit[[row for row, entry in enumerate(entries) if entry.text in words]]
-    nearest = np.zeros((len(entries), NEIGHBOURS), ">u2")
-    cosines = np.zeros((len(entries), NEIGHBOURS), np.uint8)
-    for start in range(0, len(entries), 512):
-        similarities = unit[start : start + 512] @ anchors.T
-        rows = np.arange(len(similarities))
-        for rank in range(NEIGHBOURS):
-            best = similarities.argmax(axis=1)
-            nearest[start + rows, rank] = best
-            cosines[start + rows, rank] = np.rint(255 * similarities[rows, best].clip(0, 1))
-            similarities[rows, best] = -1
-    return struct.pack(">ii", len(anchors), NEIGHBOURS) + nearest.tobytes() + cosines.tobytes()
 
 
 if __name__ == "__main__":

@@ -1,26 +1,35 @@
-"""Runs a BERT sentence encoder with NumPy, so that building the table needs no deep learning framework."""
+"""Runs a BERT sentence encoder with ONNX Runtime, so that building the tables needs no deep learning framework."""
 
 from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
 import numpy as np
+import onnxruntime
 from numpy.typing import NDArray
+from onnx import NodeProto, TensorProto, helper, numpy_helper
 from safetensors.numpy import load_file
 
 Floats = NDArray[np.float32]
 
 LAYERS = 12
 HEADS = 12
-BATCH_TOKENS = 768
+BATCH_TOKENS = 384
+
+CONTRIB = "com.microsoft"
+"""The domain of ONNX Runtime's fused operators."""
 
 
 class Encoder:
-    """Maps token ids to the mean of the last layer's outputs, as sentence-transformers does."""
+    """Maps token ids to the mean of the last layer's outputs, as sentence-transformers does. Uses one thread."""
 
-    def __init__(self, weights: Path) -> None:
+    def __init__(self, weights: Path, *, quantized: bool) -> None:
+        """Loads a safetensors file. If quantized, matrices are multiplied in 8 bits, which is several times faster."""
         self.weights: dict[str, Floats] = load_file(weights)
         self.dimensions: int = self.weights["embeddings.LayerNorm.bias"].size
+        options = onnxruntime.SessionOptions()
+        options.intra_op_num_threads = 1
+        self.session = onnxruntime.InferenceSession(Graph(self.weights, quantized=quantized).build(), options)
 
     def encode(self, texts: Sequence[Sequence[int]]) -> Floats:
         """Returns one vector per text. Texts of equal length are batched, which avoids padding."""
@@ -36,55 +45,61 @@ class Encoder:
         return vectors
 
     def _forward(self, ids: NDArray[np.int64]) -> Floats:
-        texts, length = ids.shape
-        x = (
+        embedded = (
             self.weights["embeddings.word_embeddings.weight"][ids]
-            + self.weights["embeddings.position_embeddings.weight"][:length]
+            + self.weights["embeddings.position_embeddings.weight"][: ids.shape[1]]
             + self.weights["embeddings.token_type_embeddings.weight"][0]
         )
-        x = self._normalize(x.reshape(texts * length, -1), "embeddings")
-        for number in range(LAYERS):
-            layer = f"encoder.layer.{number}"
-            attended = self._dense(self._attend(x, texts, layer), f"{layer}.attention.output.dense")
-            x = self._normalize(x + attended, f"{layer}.attention.output")
-            hidden = gelu(self._dense(x, f"{layer}.intermediate.dense"))
-            x = self._normalize(x + self._dense(hidden, f"{layer}.output.dense"), f"{layer}.output")
-        pooled: Floats = x.reshape(texts, length, -1).mean(axis=1)
+        pooled: Floats = self.session.run(None, {"embedded": embedded})[0].mean(axis=1)
         return pooled
 
-    def _attend(self, x: Floats, texts: int, layer: str) -> Floats:
-        size = self.dimensions // HEADS
-        query, key, value = (
-            self._dense(x, f"{layer}.attention.self.{name}").reshape(texts, -1, HEADS, size).transpose(0, 2, 1, 3)
-            for name in ("query", "key", "value")
-        )
-        scores = query @ key.transpose(0, 1, 3, 2) * np.float32(size**-0.5)
-        scores = np.exp(scores - scores.max(axis=-1, keepdims=True))
-        scores /= scores.sum(axis=-1, keepdims=True)
-        attended: Floats = (scores @ value).transpose(0, 2, 1, 3).reshape(x.shape)
-        return attended
 
-    def _dense(self, x: Floats, name: str) -> Floats:
-        y = x @ self.weights[f"{name}.weight"].T
-        y += self.weights[f"{name}.bias"]
-        return y
+class Graph:
+    """Describes the encoder's layers as an ONNX graph. Its methods take and return the names of tensors."""
 
-    def _normalize(self, x: Floats, name: str) -> Floats:
-        x -= x.mean(axis=1, keepdims=True)
-        x /= np.sqrt(np.einsum("ij,ij->i", x, x) / x.shape[1] + np.float32(1e-12))[:, None]
-        x *= self.weights[f"{name}.LayerNorm.weight"]
-        x += self.weights[f"{name}.LayerNorm.bias"]
-        return x
+    def __init__(self, weights: dict[str, Floats], *, quantized: bool) -> None:
+        self.weights = weights
+        self.quantized = quantized
+        self.nodes: list[NodeProto] = []
+        self.constants: list[TensorProto] = []
 
+    def build(self) -> bytes:
+        """Returns the serialized model, which maps the embedded tokens to the last layer's outputs."""
+        x = self._normalize("embedded", "embeddings")
+        for number in range(LAYERS):
+            x = self._layer(x, f"encoder.layer.{number}")
+        source, result = (helper.make_tensor_value_info(name, TensorProto.FLOAT, None) for name in ("embedded", x))
+        graph = helper.make_graph(self.nodes, "encoder", [source], [result], self.constants)
+        operators = [helper.make_opsetid("", 17), helper.make_opsetid(CONTRIB, 1)]
+        return bytes(helper.make_model(graph, opset_imports=operators, ir_version=8).SerializeToString())
 
-def gelu(x: Floats) -> Floats:
-    """Computes the tanh approximation of GELU, in place where possible."""
-    y = x * x
-    y *= np.float32(0.0356774081)
-    y += np.float32(0.7978845608)
-    y *= x
-    np.tanh(y, out=y)
-    y += 1
-    y *= x
-    y *= np.float32(0.5)
-    return y
+    def _layer(self, x: str, layer: str) -> str:
+        projections = [self._dense(x, f"{layer}.attention.self.{name}") for name in ("query", "key", "value")]
+        attended = self._node("MultiHeadAttention", projections, CONTRIB, num_heads=HEADS)
+        attended = self._dense(attended, f"{layer}.attention.output.dense")
+        x = self._normalize(self._node("Add", [x, attended]), f"{layer}.attention.output")
+        hidden = self._node("FastGelu", [self._dense(x, f"{layer}.intermediate.dense")], CONTRIB)
+        return self._normalize(self._node("Add", [x, self._dense(hidden, f"{layer}.output.dense")]), f"{layer}.output")
+
+    def _dense(self, x: str, name: str) -> str:
+        matrix = self.weights[f"{name}.weight"].T
+        bias = self._constant(self.weights[f"{name}.bias"])
+        if not self.quantized:
+            return self._node("Add", [self._node("MatMul", [x, self._constant(matrix)]), bias])
+        scales = np.abs(matrix).max(axis=0) / 127
+        levels = self._constant(np.rint(matrix / scales).astype(np.int8))
+        return self._node("DynamicQuantizeMatMul", [x, levels, self._constant(scales), "", bias], CONTRIB)
+
+    def _normalize(self, x: str, name: str) -> str:
+        parameters = [self._constant(self.weights[f"{name}.LayerNorm.{part}"]) for part in ("weight", "bias")]
+        return self._node("LayerNormalization", [x, *parameters], epsilon=1e-12)
+
+    def _node(self, operator: str, inputs: list[str], domain: str = "", **attributes: float) -> str:
+        output = f"tensor{len(self.nodes)}"
+        self.nodes.append(helper.make_node(operator, inputs, [output], None, None, domain, None, **attributes))
+        return output
+
+    def _constant(self, values: NDArray[np.float32] | NDArray[np.int8]) -> str:
+        name = f"constant{len(self.constants)}"
+        self.constants.append(numpy_helper.from_array(values, name))
+        return name

@@ -47,9 +47,24 @@ class Unigram:
     def __init__(self, tokenizer: Path) -> None:
         pieces = json.loads(tokenizer.read_text("utf-8"))["model"]["vocab"]
         self.pieces: dict[str, tuple[int, float]] = {text: (i, score) for i, (text, score) in enumerate(pieces)}
+        self.segmentations: dict[str, tuple[float, tuple[int, ...]]] = {}
 
     def split(self, word: str) -> tuple[int, ...]:
         """Returns the ids of the most probable segmentation of one word."""
+        return self._segment(word)[1]
+
+    def ids(self, text: str) -> tuple[int, ...]:
+        """Returns the encoder's input for a text."""
+        words = unicodedata.normalize("NFKC", text).replace("\u200c", " ").split()
+        return (START, *(token for word in words for token in self.split(word)), END)
+
+    def usual_case(self, word: str) -> str:
+        """Capitalizes a lower-case word if it is more probable so, as names and German nouns are."""
+        return max(word, word.capitalize(), key=lambda spelling: self._segment(spelling)[0])
+
+    def _segment(self, word: str) -> tuple[float, tuple[int, ...]]:
+        if word in self.segmentations:
+            return self.segmentations[word]
         text = WORD_START + word
         best: list[tuple[float, tuple[int, ...]]] = [(0.0, ())]
         for end in range(1, len(text) + 1):
@@ -58,7 +73,8 @@ class Unigram:
                 if piece := self.pieces.get(text[start:end]):
                     options.append((best[start][0] + piece[1], (*best[start][1], piece[0])))
             best.append(max(options))
-        return best[-1][1]
+        self.segmentations[word] = best[-1]
+        return best[-1]
 
 
 def select(unigram: Unigram, words: Iterable[str]) -> list[Entry]:
@@ -96,6 +112,10 @@ def script(piece: str) -> str:
 
 
 def key(piece: str) -> str:
-    """Folds case as Parasift's tokenizer does. Scripts without spaces have no word starts."""
-    text = piece.lstrip(WORD_START) if script(piece) in UNSPACED else piece
-    return "".join(c.lower()[0] for c in text).replace("ς", "σ")
+    """Returns the entry for a piece. Scripts without spaces have no word starts."""
+    return fold(piece.lstrip(WORD_START) if script(piece) in UNSPACED else piece)
+
+
+def fold(text: str) -> str:
+    """Folds case as Parasift's tokenizer does."""
+    return text.replace("İ", "i").lower().replace("ς", "σ")
