@@ -165,14 +165,11 @@ final class RecipeParser {
             throw new IllegalArgumentException(
                     "'" + text + "' (expected vectors table=NAME scale=NUMBER signed=no; each parameter is optional)");
         }
-        String name = matcher.group(1);
-        VectorTable table = name == null || name.equals(VectorTable.BUILT_IN)
-                ? VectorTable.builtIn()
-                : tables.stream()
-                        .filter(known -> known.name().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
-                                + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
+        String name = matcher.group(1) == null ? VectorTable.BUILT_IN : matcher.group(1);
+        VectorTable table = VectorTable.builtIn(name)
+                .or(() -> tables.stream().filter(known -> known.name().equals(name)).findFirst())
+                .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
+                        + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
         String scale = matcher.group(2);
         return new Vectors(table, scale == null ? 1 : Double.parseDouble(scale), matcher.group(3) == null);
     }

@@ -9,6 +9,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -22,21 +25,26 @@ import org.parasift.token.Tokens;
  * @see FeatureFamily.Vectors
  */
 public final class VectorTable {
-    /** The name of the built-in table. Models refer to it by this name, so its contents never change. */
-    public static final String BUILT_IN = "multilingual-1";
+    /** The name of the table that new models use. Models refer to a built-in table by name, so its contents never change. */
+    public static final String BUILT_IN = "multilingual-2";
 
     /** The largest supported dimension. */
     public static final int MAX_DIMENSIONS = 4096;
 
+    /** The built-in table that is stored whole. {@link #BUILT_IN} is stored as a {@link VectorPatch} to it. */
+    private static final String BASE = "multilingual-1";
+
+    private static final List<String> BUILT_IN_NAMES = List.of(BASE, BUILT_IN);
+
     /** The resource folder is no package name, so the module system does not hide it. */
-    private static final String RESOURCE = "META-INF/parasift/vectors/" + BUILT_IN + ".bin";
+    private static final String FOLDER = "META-INF/parasift/vectors/";
 
     /** The file signature, PSV1. */
     private static final int MAGIC = 0x50535631;
 
     private static final int MAX_LEVEL = 7;
 
-    private static @Nullable VectorTable builtIn;
+    private static final Map<String, VectorTable> LOADED = new ConcurrentHashMap<>();
 
     private final String name;
     private final byte[] bytes;
@@ -74,24 +82,27 @@ public final class VectorTable {
     }
 
     /**
-     * Returns the multilingual table in the {@code parasift-vectors} jar. The first call loads it.
+     * Returns the table {@value #BUILT_IN} in the {@code parasift-vectors} jar. The first call loads it.
      *
      * @return the shared table
      * @throws IllegalArgumentException if that jar is not on the class path
      */
-    public static synchronized VectorTable builtIn() {
-        if (builtIn == null) {
-            try (InputStream in = VectorTable.class.getClassLoader().getResourceAsStream(RESOURCE)) {
-                if (in == null) {
-                    throw new IllegalArgumentException("the vector table " + BUILT_IN
-                            + " is not on the class path (add the dependency org.parasift:parasift-vectors)");
-                }
-                builtIn = new VectorTable(BUILT_IN, in.readAllBytes());
-            } catch (IOException e) {
-                throw new UncheckedIOException("reading the built-in vectors", e);
-            }
+    public static VectorTable builtIn() {
+        return builtIn(BUILT_IN).orElseThrow();
+    }
+
+    /**
+     * Looks up a table in the {@code parasift-vectors} jar, which also has those of earlier releases. The first call loads it.
+     *
+     * @param name {@code multilingual-1} or {@code multilingual-2}
+     * @return the shared table, or empty for any other name
+     * @throws IllegalArgumentException if that jar is not on the class path
+     */
+    public static Optional<VectorTable> builtIn(String name) {
+        if (!BUILT_IN_NAMES.contains(name)) {
+            return Optional.empty();
         }
-        return builtIn;
+        return Optional.of(LOADED.computeIfAbsent(name, VectorTable::load));
     }
 
     /**
@@ -149,9 +160,9 @@ public final class VectorTable {
         return name;
     }
 
-    /** {@return whether this is the {@linkplain #builtIn built-in} table} */
+    /** {@return whether this is a {@linkplain #builtIn(String) built-in} table} */
     public boolean isBuiltIn() {
-        return name.equals(BUILT_IN);
+        return BUILT_IN_NAMES.contains(name);
     }
 
     /** {@return the dimension of the vectors} */
@@ -222,6 +233,23 @@ public final class VectorTable {
 
     private int rowSize() {
         return (dimensions + 1) / 2;
+    }
+
+    private static VectorTable load(String name) {
+        byte[] stored = resource(name);
+        return new VectorTable(name, name.equals(BASE) ? stored : VectorPatch.apply(resource(BASE), stored));
+    }
+
+    private static byte[] resource(String name) {
+        try (InputStream in = VectorTable.class.getClassLoader().getResourceAsStream(FOLDER + name + ".bin")) {
+            if (in == null) {
+                throw new IllegalArgumentException("the vector table " + name
+                        + " is not on the class path (add the dependency org.parasift:parasift-vectors)");
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("reading the built-in vectors", e);
+        }
     }
 
     private static String entry(String word, Tokens tokens) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.Link;
 import org.parasift.classify.Model;
@@ -23,15 +24,23 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Hashes;
 
 class VectorModelTest {
-    /** Stored models name this table. A different table needs a new name, and this one must still be shipped. */
+    /** Stored models name these tables. A different table needs a new name, and these must still be shipped. */
+    @ParameterizedTest
+    @CsvSource({
+        "multilingual-1, 140d2691e51a7b75ba6c16c1877376f0c1b05a21683151e187c6b012d2442244",
+        "multilingual-2, 9cd5b7d88168a0bd47669a401a5d614ff811e58731a35764ae2df9c3473b95b0"
+    })
+    void builtInTablesNeverChange(String name, String hash) {
+        assertThat(Hashes.sha256(VectorTable.builtIn(name).orElseThrow().toBytes())).isEqualTo(hash);
+    }
+
     @Test
-    void builtInTableNeverChanges() {
-        assertThat(Hashes.sha256(VectorTable.builtIn().toBytes()))
-                .isEqualTo("140d2691e51a7b75ba6c16c1877376f0c1b05a21683151e187c6b012d2442244");
+    void aRecipeWithoutATableNameUsesTheNewestTable() {
+        assertThat(FeatureRecipe.parse("vectors").vectorTable().map(VectorTable::name)).contains("multilingual-2");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Der Krieg geht weiter", "Война продолжается", "战争仍在继续", "الحرب مستمرة", "Savaş sürüyor"})
+    @ValueSource(strings = {"Der Krieg geht weiter", "Война продолжается", "战争仍在继续", "الحرب مستمرة", "Savaş sürüyor", "युद्ध जारी है", "전쟁은 계속된다"})
     void translationsAreCloserThanOtherTopics(String translation) {
         float[] vector = vector(translation);
         assertThat(Lexicon.dot(vector, vector("The war continues")))
@@ -41,7 +50,8 @@ class VectorModelTest {
     @Test
     void modelNamesTheBuiltInTableAndStoresACustomOne() throws IOException {
         VectorTable custom = VectorTable.of(List.of("war"), List.of(new float[] {1, 2}));
-        for (VectorTable table : List.of(VectorTable.builtIn(), custom)) {
+        VectorTable first = VectorTable.builtIn("multilingual-1").orElseThrow();
+        for (VectorTable table : List.of(VectorTable.builtIn(), first, custom)) {
             Model model = Model.linear(
                     recipe(table), List.of("a", "b"), Link.SOFTMAX, new double[2], new long[] {1}, new double[] {0, 1});
             ByteArrayOutputStream out = new ByteArrayOutputStream();
