@@ -43,7 +43,8 @@ import picocli.CommandLine.ScopeType;
             TemplatesCommand.class,
             TopicCommand.class,
             TribuoCommands.Train.class,
-            TribuoCommands.Predict.class
+            TribuoCommands.Predict.class,
+            VectorsCommand.class
         },
         usageHelpAutoWidth = true,
         footerHeading = "%nSystem properties (set them in PARASIFT_JAVA_OPTS):%n",
