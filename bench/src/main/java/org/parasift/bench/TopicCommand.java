@@ -34,7 +34,8 @@ final class TopicCommand extends ScoreCommand {
                 TopicData.DEVELOPMENT,
                 TopicData.MULTILINGUAL_DEVELOPMENT,
                 TopicRun.RECENT,
-                TopicRun.OLDER);
+                TopicRun.OLDER,
+                TopicRun.TRANSLATIONS);
         Model measured = model == null ? ParagraphClassifier.builtIn().model() : ModelFile.read(model);
         conditions.put("Model", model == null ? "built-in" : String.valueOf(model.getFileName()));
         return new TopicRun(measured).run(data, Reports.root().resolve("train/labels"));

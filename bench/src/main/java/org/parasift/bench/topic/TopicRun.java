@@ -38,6 +38,9 @@ public final class TopicRun {
     /** Older articles with boilerplate, whose topics are in the label files. */
     public static final String OLDER = "articles-dev.csv";
 
+    /** The same articles in English and many other languages. */
+    public static final String TRANSLATIONS = "languages/ntrex-dev.jsonl.xz";
+
     private static final String COUNTS = "Articles | Dropped | Review | Kept | Fraction dropped";
     private static final List<Double> THRESHOLDS = List.of(0.1, 0.15, 0.2, 0.25, 0.3, 0.4, 0.5, 0.6);
 
@@ -83,7 +86,8 @@ public final class TopicRun {
                 byThreshold(results),
                 checks(data, labels, hashes),
                 byInput(results),
-                byLanguage(classify(multilingual)));
+                byLanguage(classify(multilingual)),
+                Translations.compare(data.resolve(TRANSLATIONS), text -> topic("", text), hashes));
         List<Topic> other = topics(tested, TopicLabel.OTHER);
         List<Topic> geopolitics = topics(tested, TopicLabel.GEOPOLITICS);
         String input = tested.size() + " test and " + results.size() + " development articles, model-labelled";
@@ -224,7 +228,7 @@ public final class TopicRun {
                         Collectors.groupingBy(result -> result.article().language(), TreeMap::new, Collectors.toList()))
                 .forEach((language, some) -> rows.add(languageRow(language, some)));
         rows.add(languageRow("all", results));
-        String text = "The articles of `multi-dev`, which were never trained on but set the margin for other languages."
+        String text = "The articles of `multi-dev`, which were never trained on but influenced the safety margin."
                 + " Some were selected by their headline and are easier. Articles that are not checked are kept.";
         String columns = "Language | Geopolitics | Geopolitics dropped | Borderline | Borderline dropped | Other"
                 + " | Other dropped | Not checked";

@@ -63,6 +63,16 @@ class TopicRunTest {
                 data.resolve(TopicData.TEST_LABELS),
                 "article,subject\nwar,geopolitics\nquiet,borderline\nsport,other\ntrained,other\n");
 
+        Files.createDirectory(data.resolve("languages"));
+        Files.write(
+                data.resolve(TopicRun.TRANSLATIONS),
+                List.of(
+                        translated("eng", "match", SPORT),
+                        translated("rus", "match", RUSSIAN),
+                        translated("eng", "mistranslated", WAR),
+                        translated("rus", "mistranslated", RUSSIAN),
+                        translated("ell", "match", "Ο επιθετικός και ο τερματοφύλακας κέρδισαν το πρωτάθλημα. ".repeat(3))));
+
         ScoreReport report = new TopicRun(model()).run(data, data);
 
         assertThat(rows(report.tables().get(0)))
@@ -74,6 +84,7 @@ class TopicRunTest {
         assertThat(rows(report.tables().get(4)))
                 .contains("fresh-articles.csv geopolitics 1 0 0 1", "articles-dev.csv borderline 1 1 0 0");
         assertThat(rows(report.tables().get(6))).containsExactly("ru 0 0 0 0 1 1", "all 0 0 0 0 1 1");
+        assertThat(rows(report.tables().get(7))).containsExactly("rus 2 2 1 of 1 0 of 0", "all 2 3 2 1 of 1 0 of 0");
         assertThat(report.finding()).contains("1 of 1 off-topic articles and 0 of 1 geopolitics");
     }
 
@@ -89,6 +100,10 @@ class TopicRunTest {
 
     private static String json(String topic, String text) {
         return "{\"id\":\"x\",\"kind\":\"news\",\"topic\":\"" + topic + "\",\"text\":\"" + text + "\"}";
+    }
+
+    private static String translated(String language, String document, String text) {
+        return "{\"language\":\"%s\",\"document\":\"%s\",\"text\":\"%s\"}".formatted(language, document, text);
     }
 
     private static String pooled(String id, String text, boolean mayTrain) {
