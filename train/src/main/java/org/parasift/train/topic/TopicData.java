@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.parasift.classify.internal.topic.PersianSpelling;
 import org.parasift.train.corpus.CorpusReader;
 import org.parasift.train.corpus.CsvColumns;
 import org.parasift.train.corpus.InputException;
@@ -158,12 +160,14 @@ public record TopicData(List<TopicArticle> articles, SortedMap<String, String> h
             return;
         }
         String language = json.path("language").asText("");
+        UnaryOperator<String> spelled =
+                language.equals(PersianSpelling.LANGUAGE) ? PersianSpelling::standard : UnaryOperator.identity();
         articles.add(new TopicArticle(
                 json.path("id").asText(),
                 json.path("site").asText(""),
                 json.path("kind").asText(""),
-                json.path("title").asText(""),
-                json.path("text").asText(),
+                spelled.apply(json.path("title").asText("")),
+                spelled.apply(json.path("text").asText()),
                 label,
                 weight,
                 language.equals("en") ? "" : language));

@@ -22,7 +22,8 @@ import org.parasift.features.Subwords;
 import org.parasift.token.Tokenizer;
 
 /**
- * Computes the log-odds that a story is on-topic, and the words behind them. Scoring allocates nothing. Owned by one thread.
+ * Computes the log-odds that a story is on-topic, and the words behind them. Scoring allocates nothing, except in Persian.
+ * Owned by one thread.
  *
  * <p>In the language of the word model, the result is the mean of both models' log-odds, but never far below the greater one,
  * so that an article is dropped only if they agree. In other languages it is the subword model's log-odds plus a margin.
@@ -39,6 +40,7 @@ public final class TopicScorer {
     private final @Nullable SubwordModel second;
     private final ArticleWords words = new ArticleWords();
     private final ArticleSubwords subwords = new ArticleSubwords();
+    private final Page respelled = new Page();
     private final double[] scratch = new double[1];
 
     /** The fraction of the last result that came from the word model. */
@@ -65,7 +67,8 @@ public final class TopicScorer {
     public double logit(Page page, String title, IntPredicate story, String language) {
         if (second != null && !second.usesWords(language)) {
             wordShare = 0;
-            return bySubwords(second.weights(), page, title, story) + second.margin(language);
+            return bySubwords(second.weights(), spelled(page, language), spelled(title, language), story)
+                    + second.margin(language);
         }
         weights.score(words.weigh(page, title, story, idf), scratch);
         double byWords = scratch[0];
@@ -82,7 +85,12 @@ public final class TopicScorer {
 
     /** Splits the log-odds into the contributions of words, largest first. The remainder is reported as {@code bias}. */
     public List<Reason> explain(Page page, String title, IntPredicate story, String language) {
-        double remainder = logit(page, title, story, language);
+        double logit = logit(page, title, story, language);
+        return split(logit, spelled(page, language), spelled(title, language), story);
+    }
+
+    private List<Reason> split(double logit, Page page, String title, IntPredicate story) {
+        double remainder = logit;
         Map<Long, Double> byStem = new HashMap<>();
         FeatureVector stems = words.weigh(page, title, story, idf);
         for (int i = 0; i < stems.size(); i++) {
@@ -114,6 +122,19 @@ public final class TopicScorer {
         }
         reasons.sort(Comparator.comparingDouble(reason -> -Math.abs(reason.contribution())));
         return reasons;
+    }
+
+    private Page spelled(Page page, String language) {
+        return isRespelled(language) ? PersianSpelling.standard(page, respelled) : page;
+    }
+
+    private String spelled(String title, String language) {
+        return isRespelled(language) ? PersianSpelling.standard(title) : title;
+    }
+
+    /** A model that was trained on Persian has learned the spelling of its examples. */
+    private boolean isRespelled(String language) {
+        return language.equals(PersianSpelling.LANGUAGE) && second != null && !second.usesWords(language);
     }
 
     private double bySubwords(FoldedSubwords folded, Page page, String title, IntPredicate story) {
