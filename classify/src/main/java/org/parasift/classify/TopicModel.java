@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -101,6 +102,12 @@ public final class TopicModel {
     public TopicModel withSubwords(SubwordWeights second, String language, Map<String, Double> margins) {
         return new TopicModel(
                 name, classifier.with(new SubwordModel(second.folded(), language, new TreeMap<>(margins))));
+    }
+
+    /** {@return the sorted codes of the languages that the topic filter checks with this model, such as {@code en}} */
+    public List<String> languages() {
+        SubwordModel subwords = classifier.subwords();
+        return subwords == null ? List.of(LanguageIdentifier.ENGLISH) : List.copyOf(subwords.languages());
     }
 
     /** {@return the probability of the topic below which an article is off-topic} */

@@ -98,6 +98,26 @@ class MultilingualTopicTest {
     }
 
     @Test
+    void persianScoresTheSameWithArabicLetters() {
+        String persian = """
+                دو طرف روز دوشنبه پس از چند هفته تاخیر در پایتخت با یکدیگر دیدار کردند و این نخستین دیدار آنها بود.
+                آنها توافق کردند که ماه آینده دوباره درباره تحریم گفتگو کنند، اما نگفتند که پس از آن چه خواهد شد.
+                """;
+        String arabicLetters = persian.replace('\u06CC', '\u064A').replace('\u06A9', '\u0643');
+        VectorTable table = VectorTable.of(List.of("تحریم"), List.of(new float[] {1}));
+        SubwordWeights subwords = SubwordWeights.of(table, new float[] {1}, new float[] {8});
+        ParagraphClassifier classifier = ParagraphClassifier.of(
+                MODEL.withTopicModel(topicModel().withSubwords(subwords, "en", Map.of("fa", 0.0))));
+
+        Topic usual = classifier.topic(article(persian)).orElseThrow();
+        assertThat(usual.status()).isEqualTo(Topic.Status.ON_TOPIC);
+        assertThat(classifier.topic(article(arabicLetters))).contains(usual);
+        assertThat(classifier.explainTopic(article(arabicLetters)))
+                .extracting(Reason::feature)
+                .containsExactly("word:تحریم");
+    }
+
+    @Test
     void wordsAddUpToTheLogOdds() {
         for (String title : List.of("Cricket wicket", "Cricket embargo", "Cricket, cricket and a wicket embargo")) {
             assertThat(CLASSIFIER.withTitle(title).explainTopic(article(ENGLISH)).stream()
@@ -116,6 +136,7 @@ class MultilingualTopicTest {
         Model read = ModelFile.parse(bytes);
         assertThat(ByteBuffer.wrap(bytes).getInt(8)).isEqualTo(4);
         assertThat(read.topicModel().orElseThrow().name()).isEqualTo("trade");
+        assertThat(read.topicModel().orElseThrow().languages()).containsExactly("en", "ru");
         assertThat(ParagraphClassifier.of(read).withTitle("крикет").topic(article(RUSSIAN)))
                 .contains(topic("крикет", RUSSIAN));
         assertThat(ModelFile.bytes(read)).isEqualTo(bytes);

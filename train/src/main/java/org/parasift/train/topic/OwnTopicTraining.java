@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +28,7 @@ import org.parasift.train.eval.CrossValidator;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.internal.settings.Settings;
 
 /**
  * Replaces the topic of a news model with a user's own; this is {@code parasift train-topic}. It removes the boilerplate of the
@@ -84,9 +86,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .mapToObj(i -> story(boilerplate, i, examples.get(i)))
                 .toList();
         Split split = split(stories);
+        String language = MainLanguage.of(stories, base);
         List<Scored> scored = new ArrayList<>();
         CrossValidator.DEFAULT
-                .map(split.folds(), fold -> score(split, fold, stories, examples))
+                .map(split.folds(), fold -> score(split, fold, stories, examples, language))
                 .forEach(scored::addAll);
         double[] thresholds = IntStream.range(0, split.folds())
                 .mapToDouble(fold -> threshold(scored, fold))
@@ -109,9 +112,13 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .map(story -> story.label() + " " + sha256(story.title() + story.text()))
                 .collect(Collectors.joining("\n"));
         manifest.put("topic.sha256", sha256(listing));
-        TopicModel topic = TopicTraining.fit(name, stories, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
+        TopicModel topic = TopicTraining.fit(name, stories, language, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
         Model model = base.withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
-        return new Result(model, onTopic, kept, offTopic, dropped, warnings(scored, onTopic, kept, dropped));
+        List<String> warnings = new ArrayList<>(languageWarning(topic).stream().toList());
+        if (!topic.languages().isEmpty()) {
+            warnings.addAll(warnings(scored, onTopic, kept, dropped));
+        }
+        return new Result(model, onTopic, kept, offTopic, dropped, warnings);
     }
 
     /** Removes an article's boilerplate, which would teach the site instead of the topic. */
@@ -144,8 +151,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return split;
     }
 
-    private List<Scored> score(Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples) {
-        TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), vectors, seed);
+    private List<Scored> score(Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
+        TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), language, vectors, seed);
         ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(model));
         List<Scored> scored = new ArrayList<>();
         for (TopicExample example : select(examples, split.test(fold))) {
@@ -177,6 +184,25 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         double quantile = Math.min(fitted, logits[(int) ((1 - recall) * n)]);
         double threshold = Math.min(EVEN, 1 / (1 + StrictMath.exp(-quantile)));
         return Math.floor(threshold * 10_000) / 10_000;
+    }
+
+    /** Warns if the model checks fewer languages than the built-in one. */
+    private Optional<String> languageWarning(TopicModel topic) {
+        List<String> checked = topic.languages();
+        if (checked.isEmpty()) {
+            return Optional.of("the language of the examples was not identified, so the filter checks no article;"
+                    + " all are kept as not-checked.");
+        }
+        List<String> missing = new ArrayList<>(Settings.defaults().list("topic.languages"));
+        missing.removeAll(checked);
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        String which = checked.size() == 1 ? "any language but " + checked.get(0) : String.join(", ", missing);
+        String cause = vectors.name().equals(VectorTable.BUILT_IN)
+                ? "the topic does not transfer reliably"
+                : "the transfer of these vectors cannot be measured";
+        return Optional.of("articles in " + which + " are kept as not-checked, because " + cause + ".");
     }
 
     private List<String> warnings(List<Scored> scored, int onTopic, int kept, int dropped) {

@@ -61,7 +61,7 @@ final class SubwordTraining {
         return new SubwordTraining(table, table.isBuiltIn() ? 0.5f : 1, 10, settings);
     }
 
-    SubwordWeights fit(List<TopicArticle> articles) {
+    RowWeights fit(List<TopicArticle> articles) {
         float[] sums = new float[dimensions + concepts.size()];
         return fold(
                 TopicRegression.fit(articles, sums.length, (page, title) -> row(page, title, sums), cost, settings));
@@ -92,7 +92,7 @@ final class SubwordTraining {
         return new TopicRegression.Row(columns, values);
     }
 
-    private SubwordWeights fold(double[] fitted) {
+    private RowWeights fold(double[] fitted) {
         float[] direction = new float[dimensions];
         for (int d = 0; d < dimensions; d++) {
             direction[d] = (float) (denseScale * fitted[d]);
@@ -108,7 +108,7 @@ final class SubwordTraining {
             }
             weights[row] = (float) weight;
         }
-        return SubwordWeights.of(table, lengths, weights);
+        return new RowWeights(table, lengths, weights);
     }
 
     private float[] read(int row, float[] vector) {

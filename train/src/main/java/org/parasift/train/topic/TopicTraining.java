@@ -1,15 +1,12 @@
 package org.parasift.train.topic;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.SubwordWeights;
 import org.parasift.classify.TopicModel;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.features.VectorTable;
@@ -21,15 +18,12 @@ import org.parasift.train.io.Resources;
  * Trains a {@link TopicModel}: one logistic regression on words and one on pretrained vectors. The same data and seed give the
  * same model.
  *
- * <p>Neither has an intercept, so a text without evidence has probability 0.5 and is kept for review. The thresholds and
- * margins were chosen on the development sets.
+ * <p>Neither has an intercept, so a text without evidence has probability 0.5 and is kept for review. The thresholds were
+ * chosen on the development sets, and {@link LanguageTransfer} measures the margins of other languages.
  */
 public final class TopicTraining {
     /** The word model finds no words in these languages. */
     private static final Set<String> UNSPACED = Set.of("ja", "zh");
-
-    /** Added to the log-odds of a user's topic in other languages, to which its transfer has not been measured. */
-    private static final double OWN_TOPIC_MARGIN = 1;
 
     private TopicTraining() {}
 
@@ -44,35 +38,44 @@ public final class TopicTraining {
         List<TopicArticle> english = weighted(inLanguage(articles, ""), settings.number("topic.geopolitics-weight"));
         List<TopicArticle> all = new ArrayList<>(english);
         // Each language is balanced separately; otherwise the language itself would count as evidence.
-        settings.list("topic.languages").forEach(language -> all.addAll(balanced(inLanguage(articles, language))));
-        SubwordWeights subwords =
-                SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
+        for (String language : settings.list("topic.languages")) {
+            all.addAll(balanced(inLanguage(articles, language)));
+        }
+        RowWeights subwords = SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
         WordGroups groups = new WordGroups(Resources.text(WordGroups.class, "word-groups.txt"));
-        Map<String, Double> margins = margins(settings.number("topic.language-margin"), settings);
+        Map<String, Double> margins = LanguageTransfer.margins(subwords, LanguageDetector.ENGLISH, settings);
         return new WordTraining(groups, settings.integer("topic.words.min-articles"), settings)
                 .fit(english)
-                .withSubwords(subwords, LanguageDetector.ENGLISH, margins)
+                .withSubwords(subwords.quantized(), LanguageDetector.ENGLISH, margins)
                 .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"));
     }
 
     /**
      * Trains a model for any topic, with default thresholds that should be replaced by cross-validated ones. {@link
-     * TopicLabel#GEOPOLITICS} marks on-topic articles. The model checks their main language and, with the built-in
-     * table, all languages of the geopolitics model. It does not need the table at prediction time.
+     * TopicLabel#GEOPOLITICS} marks on-topic articles. The model checks their main language, if that is known.
+     * With the current built-in table, it also checks the languages to which it is measured to transfer. It does not need the
+     * table at prediction time.
      *
      * @throws TooFewRowsException unless both classes are present
      */
     public static TopicModel fit(String name, List<TopicArticle> articles, VectorTable table, long seed) {
         requireBothClasses(articles);
+        return fit(name, articles, MainLanguage.of(articles, ParagraphClassifier.builtIn().model()), table, seed);
+    }
+
+    /** Trains a model for any topic on articles whose main language is given. If that is unknown, the model checks none. */
+    static TopicModel fit(String name, List<TopicArticle> articles, String language, VectorTable table, long seed) {
         Settings settings = Settings.defaults().with("seed", seed);
         List<TopicArticle> balanced = balanced(articles);
-        String language = mainLanguage(articles);
-        Map<String, Double> margins = table.isBuiltIn() ? margins(OWN_TOPIC_MARGIN, settings) : new TreeMap<>();
-        margins.put(language, 0.0);
-        SubwordWeights subwords = SubwordTraining.forSmallData(table, settings).fit(balanced);
+        RowWeights subwords = SubwordTraining.forSmallData(table, settings).fit(balanced);
+        Map<String, Double> margins = LanguageTransfer.margins(subwords, language, settings);
+        boolean known = !language.equals(LanguageDetector.UNKNOWN);
+        if (known) {
+            margins.put(language, 0.0);
+        }
         return new WordTraining(new WordGroups(""), 2, settings)
                 .fit(balanced)
-                .withSubwords(subwords, UNSPACED.contains(language) ? "" : language, margins)
+                .withSubwords(subwords.quantized(), known && !UNSPACED.contains(language) ? language : "", margins)
                 .withThresholds(settings.number("topic.drop-threshold"), settings.number("topic.review-threshold"))
                 .named(name);
     }
@@ -117,23 +120,6 @@ public final class TopicTraining {
         return articles.stream()
                 .map(article -> article.label() == TopicLabel.GEOPOLITICS ? article.scaled(onTopic) : article)
                 .toList();
-    }
-
-    private static Map<String, Double> margins(double margin, Settings settings) {
-        Map<String, Double> margins = new TreeMap<>(Map.of(LanguageDetector.ENGLISH, margin));
-        settings.list("topic.languages").forEach(language -> margins.put(language, margin));
-        margins.replace("ja", margin + settings.number("topic.japanese-margin"));
-        return margins;
-    }
-
-    /** Returns the most frequent language. Texts that are too short to identify count only if nearly all are. */
-    private static String mainLanguage(List<TopicArticle> articles) {
-        ParagraphClassifier identifier = ParagraphClassifier.builtIn();
-        Map<String, Long> counts = articles.stream()
-                .map(article -> identifier.identifyLanguage(article.title() + "\n" + article.text()))
-                .collect(Collectors.groupingBy(language -> language, TreeMap::new, Collectors.counting()));
-        counts.computeIfPresent(LanguageDetector.UNKNOWN, (language, count) -> count / 4);
-        return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
     private static double weight(List<TopicArticle> articles, TopicLabel label) {

@@ -79,6 +79,39 @@ class TopicTrainingTest {
                 List.of(new float[] {2, 0}, new float[] {2, 0}, new float[] {0, 2}));
         TopicModel model = TopicTraining.fit("conflict", articles(), table, 1);
         assertThat(topic(model, "Zorks").probability().orElseThrow()).isGreaterThan(0.7);
+        assertThat(model.languages()).containsExactly("en");
+    }
+
+    @Test
+    void ownTopicChecksTheLanguagesToWhichItTransfers() {
+        assertThat(TopicTraining.fit("conflict", articles(), VectorTable.builtIn(), 1)
+                        .languages())
+                .contains("en", "fr", "hi", "it")
+                .doesNotContain("und", "el", "he");
+    }
+
+    @Test
+    void headlinesWithoutFunctionWordsCountAsEnglish() {
+        List<TopicArticle> headlines = examples("Envoy quits", "Rovers win");
+        assertThat(TopicTraining.fit("conflict", headlines, VectorTable.builtIn(), 1)
+                        .languages())
+                .contains("en")
+                .doesNotContain("und");
+    }
+
+    @Test
+    void anUnknownLanguageIsNeverChecked() {
+        List<TopicArticle> runes = examples("ᚠᚢᚦᚨ ᚱᚲᚷᚹ ᚺᚾᛁᛃ ".repeat(20), "ᛇᛈᛉᛊ ᛏᛒᛖᛗ ᛚᛜᛞᛟ ".repeat(20));
+        assertThat(TopicTraining.fit("conflict", runes, VectorTable.builtIn(), 1).languages())
+                .isEmpty();
+    }
+
+    private static List<TopicArticle> examples(String onTopic, String offTopic) {
+        return List.of(
+                new TopicArticle("g1", "", "", "", onTopic, TopicLabel.GEOPOLITICS, 1),
+                new TopicArticle("g2", "", "", "", onTopic, TopicLabel.GEOPOLITICS, 1),
+                new TopicArticle("o1", "", "", "", offTopic, TopicLabel.OTHER, 1),
+                new TopicArticle("o2", "", "", "", offTopic, TopicLabel.OTHER, 1));
     }
 
     @Test

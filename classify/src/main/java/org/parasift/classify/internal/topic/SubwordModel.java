@@ -3,7 +3,9 @@ package org.parasift.classify.internal.topic;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 
@@ -23,6 +25,15 @@ public record SubwordModel(FoldedSubwords weights, String wordLanguage, SortedMa
 
     public boolean supports(String language) {
         return usesWords(language) || margins.containsKey(language);
+    }
+
+    /** Returns the supported languages. */
+    public SortedSet<String> languages() {
+        SortedSet<String> languages = new TreeSet<>(margins.keySet());
+        if (!wordLanguage.isEmpty()) {
+            languages.add(wordLanguage);
+        }
+        return languages;
     }
 
     boolean usesWords(String language) {

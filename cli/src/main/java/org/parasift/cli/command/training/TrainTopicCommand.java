@@ -172,6 +172,7 @@ public final class TrainTopicCommand extends BaseCommand {
     private static String summary(String source, OwnTopicTraining.Result result) {
         TopicModel filter = result.model().topicModel().orElseThrow();
         StringBuilder text = new StringBuilder("topic     " + filter.name() + " (" + source + ")\n"
+                + "languages " + languages(filter) + "\n"
                 + "held out  5 folds; near-duplicate articles stay together\n\n"
                 + "on-topic articles kept      " + fraction(result.kept(), result.onTopic())
                 + "off-topic articles dropped  " + fraction(result.dropped(), result.offTopic())
@@ -179,6 +180,12 @@ public final class TrainTopicCommand extends BaseCommand {
                 + "; change it with --topic-threshold\n");
         result.warnings().forEach(warning -> text.append("warning   " + warning + "\n"));
         return text.toString();
+    }
+
+    private static String languages(TopicModel filter) {
+        return filter.languages().isEmpty()
+                ? "none"
+                : String.join(", ", filter.languages()) + "; articles in others are kept as not-checked";
     }
 
     private static String fraction(int count, int total) {
