@@ -8,8 +8,9 @@ import picocli.CommandLine.Command;
 /** Measures how well a classifier that was trained on English works in other languages. */
 @Command(
         name = "vectors",
-        description = "Trains on the English sentences of SIB-200 with each built-in vector table, and tests on held-out"
-                + " sentences in every language.",
+        description =
+                "Trains on the English sentences of SIB-200 with each built-in vector table, and tests on held-out"
+                        + " sentences in every language.",
         footer = "  parasift bench vectors --data DIR")
 final class VectorsCommand extends ScoreCommand {
     @Override

@@ -167,7 +167,9 @@ final class RecipeParser {
         }
         String name = matcher.group(1) == null ? VectorTable.BUILT_IN : matcher.group(1);
         VectorTable table = VectorTable.builtIn(name)
-                .or(() -> tables.stream().filter(known -> known.name().equals(name)).findFirst())
+                .or(() -> tables.stream()
+                        .filter(known -> known.name().equals(name))
+                        .findFirst())
                 .orElseThrow(() -> new IllegalArgumentException("vector table '" + name + "' (expected "
                         + VectorTable.BUILT_IN + ", or a table that is supplied with the recipe)"));
         String scale = matcher.group(2);

@@ -49,7 +49,8 @@ final class Translations {
                 + " checked. The last three columns count the dropped translations by the result for their English"
                 + " source; ideally, only the off-topic ones are dropped. No article was trained on, but they"
                 + " influenced the choice of languages and the safety margin.";
-        String columns = "Language | Articles | Checked | On-topic in English | Review in English | Off-topic in English";
+        String columns =
+                "Language | Articles | Checked | On-topic in English | Review in English | Off-topic in English";
         return new Table("Translations", text, columns, rows);
     }
 

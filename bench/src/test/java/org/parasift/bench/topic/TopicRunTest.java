@@ -71,7 +71,10 @@ class TopicRunTest {
                         translated("rus", "match", RUSSIAN),
                         translated("eng", "mistranslated", WAR),
                         translated("rus", "mistranslated", RUSSIAN),
-                        translated("ell", "match", "Ο επιθετικός και ο τερματοφύλακας κέρδισαν το πρωτάθλημα. ".repeat(3))));
+                        translated(
+                                "ell",
+                                "match",
+                                "Ο επιθετικός και ο τερματοφύλακας κέρδισαν το πρωτάθλημα. ".repeat(3))));
 
         ScoreReport report = new TopicRun(model()).run(data, data);
 

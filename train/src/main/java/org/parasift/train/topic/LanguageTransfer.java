@@ -35,7 +35,9 @@ record LanguageTransfer(double offset, double slope, double correlation, double 
         logits.forEach((language, translated) -> {
             LanguageTransfer transfer = of(original, translated);
             if (wanted.contains(language) && transfer.isReliable(settings)) {
-                margins.put(language, settings.number("topic.transfer.scatter-weight") * transfer.scatter - transfer.offset);
+                margins.put(
+                        language,
+                        settings.number("topic.transfer.scatter-weight") * transfer.scatter - transfer.offset);
             }
         });
         return margins;

@@ -112,7 +112,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
                 .map(story -> story.label() + " " + sha256(story.title() + story.text()))
                 .collect(Collectors.joining("\n"));
         manifest.put("topic.sha256", sha256(listing));
-        TopicModel topic = TopicTraining.fit(name, stories, language, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
+        TopicModel topic =
+                TopicTraining.fit(name, stories, language, vectors, seed).withThresholds(threshold(scored, -1), EVEN);
         Model model = base.withManifest(manifest).withTopicModel(topic).withGolden(Fitter.GOLDEN);
         List<String> warnings = new ArrayList<>(languageWarning(topic).stream().toList());
         if (!topic.languages().isEmpty()) {
@@ -151,7 +152,8 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return split;
     }
 
-    private List<Scored> score(Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
+    private List<Scored> score(
+            Split split, int fold, List<TopicArticle> stories, List<TopicExample> examples, String language) {
         TopicModel model = TopicTraining.fit(name, select(stories, split.train(fold)), language, vectors, seed);
         ParagraphClassifier classifier = ParagraphClassifier.of(base.withTopicModel(model));
         List<Scored> scored = new ArrayList<>();

@@ -41,7 +41,8 @@ public final class TopicTraining {
         for (String language : settings.list("topic.languages")) {
             all.addAll(balanced(inLanguage(articles, language)));
         }
-        RowWeights subwords = SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
+        RowWeights subwords =
+                SubwordTraining.forLargeData(VectorTable.builtIn(), settings).fit(all);
         WordGroups groups = new WordGroups(Resources.text(WordGroups.class, "word-groups.txt"));
         Map<String, Double> margins = LanguageTransfer.margins(subwords, LanguageDetector.ENGLISH, settings);
         return new WordTraining(groups, settings.integer("topic.words.min-articles"), settings)
@@ -60,7 +61,12 @@ public final class TopicTraining {
      */
     public static TopicModel fit(String name, List<TopicArticle> articles, VectorTable table, long seed) {
         requireBothClasses(articles);
-        return fit(name, articles, MainLanguage.of(articles, ParagraphClassifier.builtIn().model()), table, seed);
+        return fit(
+                name,
+                articles,
+                MainLanguage.of(articles, ParagraphClassifier.builtIn().model()),
+                table,
+                seed);
     }
 
     /** Trains a model for any topic on articles whose main language is given. If that is unknown, the model checks none. */

@@ -102,7 +102,8 @@ class TopicTrainingTest {
     @Test
     void anUnknownLanguageIsNeverChecked() {
         List<TopicArticle> runes = examples("ᚠᚢᚦᚨ ᚱᚲᚷᚹ ᚺᚾᛁᛃ ".repeat(20), "ᛇᛈᛉᛊ ᛏᛒᛖᛗ ᛚᛜᛞᛟ ".repeat(20));
-        assertThat(TopicTraining.fit("conflict", runes, VectorTable.builtIn(), 1).languages())
+        assertThat(TopicTraining.fit("conflict", runes, VectorTable.builtIn(), 1)
+                        .languages())
                 .isEmpty();
     }
 

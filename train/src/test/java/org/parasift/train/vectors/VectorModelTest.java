@@ -31,16 +31,27 @@ class VectorModelTest {
         "multilingual-2, 9cd5b7d88168a0bd47669a401a5d614ff811e58731a35764ae2df9c3473b95b0"
     })
     void builtInTablesNeverChange(String name, String hash) {
-        assertThat(Hashes.sha256(VectorTable.builtIn(name).orElseThrow().toBytes())).isEqualTo(hash);
+        assertThat(Hashes.sha256(VectorTable.builtIn(name).orElseThrow().toBytes()))
+                .isEqualTo(hash);
     }
 
     @Test
     void aRecipeWithoutATableNameUsesTheNewestTable() {
-        assertThat(FeatureRecipe.parse("vectors").vectorTable().map(VectorTable::name)).contains("multilingual-2");
+        assertThat(FeatureRecipe.parse("recipe 1\ntokens\nvectors\nweighting tf=count idf=no norm=l2").vectorTable().map(VectorTable::name))
+                .contains("multilingual-2");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"Der Krieg geht weiter", "Война продолжается", "战争仍在继续", "الحرب مستمرة", "Savaş sürüyor", "युद्ध जारी है", "전쟁은 계속된다"})
+    @ValueSource(
+            strings = {
+                "Der Krieg geht weiter",
+                "Война продолжается",
+                "战争仍在继续",
+                "الحرب مستمرة",
+                "Savaş sürüyor",
+                "युद्ध जारी है",
+                "전쟁은 계속된다"
+            })
     void translationsAreCloserThanOtherTopics(String translation) {
         float[] vector = vector(translation);
         assertThat(Lexicon.dot(vector, vector("The war continues")))

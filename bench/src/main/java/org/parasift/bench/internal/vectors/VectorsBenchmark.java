@@ -52,7 +52,7 @@ public final class VectorsBenchmark {
 
     private static final List<String> TABLES = List.of("multilingual-1", VectorTable.BUILT_IN);
 
-    private final SortedMap<String, List<Example>> test = new TreeMap<>();
+    private final Map<String, List<Example>> test = new TreeMap<>();
     private final List<Example> training = new ArrayList<>();
     private final SortedMap<String, String> hashes = new TreeMap<>();
 

@@ -48,7 +48,10 @@ class VectorsBenchmarkTest {
     private void add(String language, String sports, String health) {
         String format = "{\"language\":\"%s\",\"topic\":\"%s\",\"text\":\"%s\"}";
         for (int i = 0; i < 8; i++) {
-            lines.add(i < 4 ? format.formatted(language, "sports", sports) : format.formatted(language, "health", health));
+            lines.add(
+                    i < 4
+                            ? format.formatted(language, "sports", sports)
+                            : format.formatted(language, "health", health));
         }
     }
 
