@@ -24,12 +24,12 @@ public record IndexPage(List<StoredReport> reports) {
             "peers",
             "blind",
             "topic",
-            "vectors",
             "builtin",
             "tokenizers",
             "",
             "labelling",
             "accuracy",
+            "vectors",
             "score",
             "spark",
             "endtoend");
