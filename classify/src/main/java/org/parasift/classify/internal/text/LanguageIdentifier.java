@@ -5,6 +5,7 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.parasift.token.TokenKind;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
@@ -29,6 +30,12 @@ public final class LanguageIdentifier {
 
     /** The minimum fraction of words that are function words of the language. */
     private static final double MIN_FUNCTION_WORDS = 0.08;
+
+    /** A text needs a distinct function word of two or more letters per this many words, because many languages have <i>a</i>. */
+    private static final int WORDS_PER_DISTINCT = 20;
+
+    /** This many distinct function words are enough for a text of any length. */
+    private static final int ENOUGH_DISTINCT = 5;
 
     /** A language needs this many times the function words of the next one, not counting those that they share. */
     private static final int MARGIN = 2;
@@ -86,10 +93,10 @@ public final class LanguageIdentifier {
         if (unspaced >= MIN_IDEOGRAPHS && unspaced > 3 * words) {
             return kana >= MIN_KANA * unspaced ? "ja" : kana <= MAX_KANA_IN_CHINESE * unspaced ? "zh" : UNDETERMINED;
         }
-        return words < MIN_WORDS ? UNDETERMINED : byFunctionWords(sample, languages, words);
+        return words < MIN_WORDS ? UNDETERMINED : byFunctionWords(sample, tokens, languages, words);
     }
 
-    private static String byFunctionWords(String sample, long[] languages, int words) {
+    private static String byFunctionWords(String sample, Tokens tokens, long[] languages, int words) {
         int best = 0;
         int[] hits = new int[Profiles.LANGUAGES.size()];
         for (int l = 0; l < hits.length; l++) {
@@ -102,9 +109,19 @@ public final class LanguageIdentifier {
             }
         }
         Language language = Profiles.LANGUAGES.get(best);
-        return hits[best] >= MIN_FUNCTION_WORDS * words && fitsAlphabet(sample, language.letters)
-                ? language.code
-                : UNDETERMINED;
+        boolean frequent = hits[best] >= MIN_FUNCTION_WORDS * words;
+        boolean varied =
+                distinct(tokens, languages, 1L << best) >= Math.min(ENOUGH_DISTINCT, words / WORDS_PER_DISTINCT);
+        return frequent && varied && fitsAlphabet(sample, language.letters) ? language.code : UNDETERMINED;
+    }
+
+    /** Counts the distinct function words of a language that have more than one letter. */
+    private static long distinct(Tokens tokens, long[] languages, long language) {
+        return IntStream.range(0, languages.length)
+                .filter(i -> (languages[i] & language) != 0 && tokens.end(i) - tokens.start(i) > 1)
+                .mapToLong(tokens::hash)
+                .distinct()
+                .count();
     }
 
     /** Counts the words that belong to one language but not to another. */
