@@ -18,6 +18,17 @@ def test_clean_removes_boilerplate():
     assert str(result) == result.text
 
 
+def test_results_report_the_language():
+    assert parasift.clean(SCRAPED).language == "en"
+    assert parasift.clean("12:30 14:45").language == "und"
+
+
+def test_wrongly_decoded_text_is_kept_with_the_cause():
+    garbled = "Правительство открыло границу.\nЛюди ждали на мосту с утра.".encode().decode("latin-1")
+    result = parasift.clean(garbled)
+    assert (result.text, result.outcome) == (garbled, "wrong-charset")
+
+
 def test_results_equal_those_of_the_command_line():
     texts = [file.read_text(encoding="utf-8") for file in sorted(PROJECT.glob("seeds/*.txt"))] + [FOOTBALL, PAGE]
     titles = [f"Title {number}" for number in range(len(texts))]

@@ -10,7 +10,7 @@ import pytest
 import parasift
 from samples import FOOTBALL, PAGE, PROMO, SCRAPED, TALKS
 
-NAMES = ["text", "removed", "outcome", "topic", "topic_probability", "title", "error"]
+NAMES = ["text", "removed", "outcome", "topic", "topic_probability", "title", "error", "language"]
 HALF_EMOJI_PAGE = PAGE.replace(
     "<title>Prisoners exchanged</title>",
     '<script type="application/ld+json">{"@type": "NewsArticle", "headline": "Talks \\ud83d"}</script>',

@@ -16,6 +16,7 @@ _TYPES = {
     "topic_probability": float,
     "title": str,
     "error": str,
+    "language": str,
 }
 _SPAN_TYPES: dict[str, Any] = {"start": int, "end": int, "text": str, "reason": str}
 _SURROGATE = re.compile("[\ud800-\udfff]")

@@ -74,6 +74,7 @@ def parse(answer: bytes) -> tuple[str, dict[str, Any]]:
 def cleaned(sent: Any, answer: bytes) -> Cleaned:
     text, result = parse(answer)
     attributes = {name: result[name] for name in _CLEANED_FIELDS if name in result}
+    attributes["language"] = result.get("detected_language", "und")
     if not result["removed"] and not text.strip():
         attributes = {"outcome": "no-text", "title": result.get("title")}
     if "spans" not in result:

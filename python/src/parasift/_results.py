@@ -33,6 +33,7 @@ class Cleaned:
         title: The title that a web page declares.
         error: The cause if the outcome is "error".
         spans: What was removed, in order; empty with spans=False. Equality ignores it.
+        language: The detected language, such as "en", or "und" if it is unknown. Equality ignores it.
     """
 
     text: str
@@ -43,6 +44,7 @@ class Cleaned:
     title: str | None = None
     error: str | None = None
     spans: tuple[Span, ...] = field(default=(), compare=False, repr=False, kw_only=True)
+    language: str = field(default="und", compare=False, kw_only=True)
 
     @property
     def original(self) -> str:

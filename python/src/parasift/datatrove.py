@@ -62,7 +62,7 @@ class ParasiftFilter(BaseFilter):
         return [self._apply(doc, result) for doc, result in zip(batch, results, strict=True)]
 
     def _apply(self, doc: Document, result: Cleaned) -> bool | tuple[bool, str]:
-        for name in "outcome", "topic", "topic_probability", "removed":
+        for name in "outcome", "topic", "topic_probability", "removed", "language":
             doc.metadata[f"parasift_{name}"] = getattr(result, name)
         if result.topic_probability is None:
             # ParquetWriter takes its column types from the first document, and None has no type.

@@ -19,5 +19,12 @@ public enum Basis {
     /** The shape, position and repetitions of a line in a language other than English; see {@link Model#withOtherLanguages}. */
     LANGUAGE_NEUTRAL,
     /** A line that recurs on the article's site; see {@link SiteTemplates}. */
-    TEMPLATE
+    TEMPLATE,
+    /** None: the text was decoded with the wrong charset, such as UTF-8 read as Latin-1, so it is marked for review. */
+    WRONG_CHARSET;
+
+    /** {@return whether the model could not read the text, because of its language or its charset} */
+    public boolean isUnreadable() {
+        return this == UNKNOWN_LANGUAGE || this == WRONG_CHARSET;
+    }
 }

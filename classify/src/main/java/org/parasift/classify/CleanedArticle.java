@@ -16,6 +16,7 @@ public final class CleanedArticle {
     private final Outcome outcome;
     private final boolean rescued;
     private final @Nullable Topic topic;
+    private final String language;
     private final List<ParagraphCuts.Span> cuts;
 
     private @Nullable List<RemovedSpan> removed;
@@ -33,6 +34,7 @@ public final class CleanedArticle {
         this.rules = result.reasons();
         this.outcome = Outcome.of(verdicts, keepAtLeast);
         this.topic = classifier.topic(original).orElse(null);
+        this.language = classifier.language(original);
         this.cuts = ParagraphCuts.spans(original, this::isRemoved);
     }
 
@@ -87,6 +89,11 @@ public final class CleanedArticle {
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */
     public Optional<Topic> topic() {
         return Optional.ofNullable(topic);
+    }
+
+    /** {@return the code of the article's language, such as {@code en}, or {@code und} if it is unknown} */
+    public String language() {
+        return language;
     }
 
     /** {@return the article before cleaning} */

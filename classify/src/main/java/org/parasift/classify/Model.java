@@ -30,7 +30,8 @@ public final class Model {
 
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
         this(
-                new ModelParts(recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE),
+                new ModelParts(
+                        recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null),
                 ModelMetadata.NONE);
     }
 
@@ -502,6 +503,22 @@ public final class Model {
      */
     public Model withOtherLanguages(MarkupModel lines) {
         return new Model(parts.with(lines, parts.omitted()), metadata);
+    }
+
+    /** {@return the trained language identifier; empty if the model uses hand-written rules or is not a news model} */
+    public Optional<LanguageIdModel> languageIdModel() {
+        return Optional.ofNullable(parts.languageId());
+    }
+
+    /**
+     * Replaces the hand-written language rules with a trained identifier.
+     *
+     * @param identifier the identifier
+     * @return a copy
+     * @throws IllegalArgumentException if this is not a news model
+     */
+    public Model withLanguageIdModel(LanguageIdModel identifier) {
+        return new Model(parts.with(identifier), metadata);
     }
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */

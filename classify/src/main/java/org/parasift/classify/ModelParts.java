@@ -21,6 +21,7 @@ import org.parasift.features.Knowledge;
  * @param otherLanguages null if text in other languages is kept
  * @param omitted the rules of its generation that the model does not use
  * @param templates the site templates that override its decisions
+ * @param languageId null if languages are identified by hand-written rules
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -32,11 +33,15 @@ record ModelParts(
         @Nullable FineTuning tuning,
         @Nullable MarkupModel otherLanguages,
         Set<FixedRule> omitted,
-        SiteTemplates templates) {
+        SiteTemplates templates,
+        @Nullable LanguageIdModel languageId) {
     ModelParts {
         if (otherLanguages != null && !Generation.of(link, scorer).hasLayout()) {
             throw new IllegalArgumentException(
                     "a model for other languages requires a news model with layout features");
+        }
+        if (languageId != null && Generation.of(link, scorer) == Generation.GENERAL) {
+            throw new IllegalArgumentException("a language identifier requires a news model");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -77,26 +82,53 @@ record ModelParts(
 
     ModelParts with(Scorer other, Knowledge otherKnowledge) {
         return new ModelParts(
-                recipe, labels, link, other, otherKnowledge, topic, tuning, otherLanguages, omitted, templates);
+                recipe,
+                labels,
+                link,
+                other,
+                otherKnowledge,
+                topic,
+                tuning,
+                otherLanguages,
+                omitted,
+                templates,
+                languageId);
     }
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts with(@Nullable TopicFilter other) {
         Scorer rest = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
-        return new ModelParts(recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted, templates);
+        return new ModelParts(
+                recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted, templates, languageId);
     }
 
     ModelParts with(FineTuning other) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted, templates);
+                recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted, templates, languageId);
     }
 
     ModelParts with(@Nullable MarkupModel newOtherLanguages, Set<FixedRule> newOmitted) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, topic, tuning, newOtherLanguages, newOmitted, templates);
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                topic,
+                tuning,
+                newOtherLanguages,
+                newOmitted,
+                templates,
+                languageId);
     }
 
     ModelParts with(SiteTemplates other) {
-        return new ModelParts(recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, other);
+        return new ModelParts(
+                recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, other, languageId);
+    }
+
+    ModelParts with(LanguageIdModel other) {
+        return new ModelParts(
+                recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, templates, other);
     }
 }

@@ -16,6 +16,7 @@ import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.format.TemplateSection;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.language.LearnedDetector;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
@@ -29,14 +30,14 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "TOPV", "FINE",
-        "LANG", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "LANG", "LGID", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (!model.templates().isEmpty()) {
+        if (!model.templates().isEmpty() || model.languageIdModel().isPresent()) {
             return 5;
         }
         if (model.pipeline().generation() == Generation.NEWS_4
@@ -86,6 +87,7 @@ final class ModelSections {
         out.optional("TOPV", extendedTopic(model), TopicModel::writeExtension);
         out.optional("FINE", model.fineTuning(), FineTuning::write);
         out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
+        out.optional("LGID", model.languageIdModel().map(LanguageIdModel::detector), LearnedDetector::write);
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -147,7 +149,10 @@ final class ModelSections {
                     file.omitted(),
                     file.optional("TMPL", TemplateSection::read)
                             .map(SiteTemplates::of)
-                            .orElse(SiteTemplates.NONE));
+                            .orElse(SiteTemplates.NONE),
+                    file.optional("LGID", LearnedDetector::read)
+                            .map(LanguageIdModel::new)
+                            .orElse(null));
             Model model = new Model(parts, metadata);
             Analyzer analyzer = model.pipeline().analyzer();
             model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), labels));

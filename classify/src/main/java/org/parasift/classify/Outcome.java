@@ -16,7 +16,9 @@ public enum Outcome {
     /** The article is kept because the model was not trained on its language. */
     UNKNOWN_LANGUAGE,
     /** The text is removed because it is an error, bot-check or region-block page rather than an article. */
-    ERROR_PAGE;
+    ERROR_PAGE,
+    /** The article is kept because it was decoded with the wrong charset, such as UTF-8 read as Latin-1. */
+    WRONG_CHARSET;
 
     /**
      * Derives the outcome from an article's predictions.
@@ -29,13 +31,18 @@ public enum Outcome {
         long all = 0;
         long dropped = 0;
         boolean errorPage = false;
+        boolean garbled = false;
         boolean unknown = !verdicts.isEmpty();
         for (Verdict verdict : verdicts) {
             int chars = verdict.paragraph().length();
             all += chars;
             dropped += verdict.decision() == Decision.DROP ? chars : 0;
             errorPage |= verdict.basis() == Basis.ERROR_PAGE;
+            garbled |= verdict.basis() == Basis.WRONG_CHARSET;
             unknown &= verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+        }
+        if (garbled) {
+            return WRONG_CHARSET;
         }
         if (unknown) {
             return UNKNOWN_LANGUAGE;

@@ -260,6 +260,19 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Returns the language of an article, or of the story of a web page. This reuses the analysis of the article that this
+     * thread classified last.
+     *
+     * @param article the article
+     * @return a code as for {@link #identifyLanguage}
+     */
+    public String language(Article article) {
+        return model.pipeline().languageDetector().isEmpty()
+                ? LanguageDetector.UNKNOWN
+                : analyze(article).language();
+    }
+
+    /**
      * Identifies the language of a text without classifying it.
      *
      * @param text the text

@@ -55,10 +55,7 @@ final class Pipeline {
         Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
         compiled = new CompiledModel(
                 text,
-                news
-                        ? Optional.of(new RuleBasedDetector(new LanguageCheck(
-                                extractor.tokenizer(), parts.knowledge().lexicon())))
-                        : Optional.empty(),
+                news ? Optional.of(languageDetector(parts, extractor)) : Optional.empty(),
                 Optional.ofNullable(parts.otherLanguages()).map(MarkupModel::blocks),
                 topic.map(filter -> filter.model().classifier()),
                 topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
@@ -66,6 +63,15 @@ final class Pipeline {
                 topicPolicy(metadata),
                 parts.omitted(),
                 parts.templates().index());
+    }
+
+    private static LanguageDetector languageDetector(ModelParts parts, FeatureExtractor extractor) {
+        LanguageIdModel learned = parts.languageId();
+        if (learned != null) {
+            return learned.detector();
+        }
+        return new RuleBasedDetector(
+                new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon()));
     }
 
     private static DecisionPolicy topicPolicy(ModelMetadata metadata) {

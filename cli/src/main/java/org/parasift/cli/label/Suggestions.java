@@ -37,7 +37,8 @@ final class Suggestions {
         List<Verdict> verdicts = classifier.classify(article);
         boolean offTopic =
                 verdicts.stream().anyMatch(verdict -> isDropped(verdict) && verdict.basis() == Basis.SUBJECT);
-        boolean unsupported = verdicts.stream().allMatch(verdict -> verdict.basis() == Basis.UNKNOWN_LANGUAGE);
+        boolean unsupported =
+                verdicts.stream().allMatch(verdict -> verdict.basis().isUnreadable());
         json.put("offTopic", offTopic).put("unsupported", unsupported);
         IntFunction<List<String>> around = CONTEXT.of(article);
         for (Explanation own : classifier.anyTopic().explain(article)) {

@@ -42,6 +42,7 @@ public final class ArticleOutcomes {
     private long resumed;
     private long whole;
     private long otherLanguage;
+    private long garbled;
     private long errorPages;
     private long templateLines;
 
@@ -59,7 +60,11 @@ public final class ArticleOutcomes {
     public Outcome add(List<Verdict> verdicts) {
         var outcome = org.parasift.classify.Outcome.of(verdicts, least);
         tally(outcome);
-        return outcome == org.parasift.classify.Outcome.ERROR_PAGE ? Outcome.EMPTIED : Outcome.valueOf(outcome.name());
+        return switch (outcome) {
+            case ERROR_PAGE -> Outcome.EMPTIED;
+            case WRONG_CHARSET -> Outcome.UNKNOWN_LANGUAGE;
+            default -> Outcome.valueOf(outcome.name());
+        };
     }
 
     /** Counts a cleaned article. */
@@ -84,6 +89,7 @@ public final class ArticleOutcomes {
         switch (outcome) {
             case USUAL -> {}
             case UNKNOWN_LANGUAGE -> otherLanguage++;
+            case WRONG_CHARSET -> garbled++;
             case ERROR_PAGE -> errorPages++;
             case KEPT_WHOLE -> whole++;
             case EMPTIED -> emptied++;
@@ -97,11 +103,15 @@ public final class ArticleOutcomes {
                 + (resumed > 0 ? ", excluding the interrupted run" : ""));
     }
 
-    /** Reports the number of articles in unsupported languages. */
+    /** Reports the number of articles that were kept because of their language or charset. */
     public synchronized void tellLanguages(Console console) {
         if (otherLanguage > 0) {
             console.complain(
                     Figures.count(otherLanguage, "article") + " kept for review: unsupported language or script");
+        }
+        if (garbled > 0) {
+            console.complain(Figures.count(garbled, "article") + " kept for review: the text was decoded with the wrong"
+                    + " charset, such as UTF-8 read as Latin-1; repair the encoding and run again");
         }
     }
 
@@ -124,7 +134,7 @@ public final class ArticleOutcomes {
                     + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
                     + (avoidable ? "; to keep them, use --keep-ids, --keep-articles-with or --any-topic" : ""));
         }
-        if (resumed > 0 && offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage > 0) {
+        if (resumed > 0 && offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage + garbled > 0) {
             console.complain(
                     "these counts exclude the " + Figures.count(resumed, "record") + " of the interrupted run");
         }

@@ -69,8 +69,7 @@ public final class LabellingOrder {
         FeatureVector words = new FeatureVector();
         for (int a = 0; a < articles.size(); a++) {
             List<Verdict> verdicts = classifier.classify(articles.get(a)).stream()
-                    .filter(verdict ->
-                            verdict.basis() != Basis.UNKNOWN_LANGUAGE && verdict.basis() != Basis.LANGUAGE_NEUTRAL)
+                    .filter(verdict -> !verdict.basis().isUnreadable() && verdict.basis() != Basis.LANGUAGE_NEUTRAL)
                     .toList();
             if (verdicts.isEmpty()) {
                 unsupported.add(a);

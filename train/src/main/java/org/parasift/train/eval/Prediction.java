@@ -2,7 +2,6 @@ package org.parasift.train.eval;
 
 import java.util.List;
 import java.util.Objects;
-import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Verdict;
@@ -34,7 +33,7 @@ public record Prediction(
     static Prediction of(Example example, Verdict verdict, List<String> labels, DecisionPolicy policy) {
         Decision actual = verdict.decision();
         int override = actual.compareTo(policy.decide(verdict.probability(policy.dropLabel())));
-        boolean fixed = verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+        boolean fixed = verdict.basis().isUnreadable();
         return new Prediction(
                 example,
                 verdict.label(),

@@ -238,6 +238,7 @@ public final class CleaningReport {
             case EMPTIED -> "removed entirely as boilerplate";
             case KEPT_WHOLE -> "kept whole: too little would remain";
             case UNKNOWN_LANGUAGE -> "kept: unsupported language";
+            case WRONG_CHARSET -> "kept: decoded with the wrong charset";
             case ERROR_PAGE -> "removed: error or access-check page";
         };
     }

@@ -1,7 +1,5 @@
 package org.parasift.classify.internal.language;
 
-import org.parasift.token.Tokens;
-
 /** Identifies the language of a text for a news model. Implementations are immutable and thread-safe. */
 public interface LanguageDetector {
     /** The code of English. */
@@ -13,6 +11,6 @@ public interface LanguageDetector {
     /** Returns the ISO 639-1 code of a text's language, its ISO 639-3 code if it has none, or {@link #UNKNOWN}. */
     String identify(String text);
 
-    /** Returns whether a text is in another language than English, even an unknown one; false if it is too short to tell. */
-    boolean isOtherLanguage(char[] text, int from, int to, Tokens scratch);
+    /** Creates the faster test for English, with the buffers for one thread. */
+    EnglishCheck englishCheck();
 }

@@ -91,7 +91,14 @@ public final class SparseWeights {
 
     /** Returns each label's score: its bias plus the sum of value times weight, in feature order. */
     public double[] scores(FeatureVector features) {
-        double[] scores = biases.clone();
+        double[] scores = new double[biases.length];
+        score(features, scores);
+        return scores;
+    }
+
+    /** Writes the {@link #scores} into an array. */
+    public void score(FeatureVector features, double[] scores) {
+        System.arraycopy(biases, 0, scores, 0, biases.length);
         features.find(table);
         for (int i = 0; i < features.size(); i++) {
             int row = features.row(i) - 1;
@@ -102,7 +109,6 @@ public final class SparseWeights {
                 }
             }
         }
-        return scores;
     }
 
     /** Returns whether scores are those of a text without any known feature. */
@@ -128,7 +134,8 @@ public final class SparseWeights {
         return (double) scales[labels[at]] * levels[at];
     }
 
-    void write(ModelWriter to) throws IOException {
+    /** Writes what {@link #read} reads. */
+    public void write(ModelWriter to) throws IOException {
         to.writeInt(biases.length);
         to.writeEach(biases.length, label -> to.writeDouble(biases[label]));
         to.writeEach(scales.length, label -> to.writeFloat(scales[label]));
@@ -141,7 +148,8 @@ public final class SparseWeights {
         to.write(levels);
     }
 
-    static SparseWeights read(ModelReader from) {
+    /** Reads and validates the weights. */
+    public static SparseWeights read(ModelReader from) {
         double[] biases = from.readDoubles(from.readCount(12, "labels"), "biases");
         float[] scales = from.readFloats(biases.length, "scales");
         long[] keys = from.readLongs(from.readCount(9, "features"), "keys");

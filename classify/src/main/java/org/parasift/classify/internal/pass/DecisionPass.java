@@ -40,7 +40,7 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
         segment.decision =
                 dropLabel < 0 ? Decision.KEEP : byThresholds(prediction.probabilities()[dropLabel], topic);
-        if (segment.basis == Basis.UNKNOWN_LANGUAGE) {
+        if (segment.basis.isUnreadable()) {
             segment.decision = Decision.REVIEW;
         }
         // Only a linear model's bias would drop the segment.

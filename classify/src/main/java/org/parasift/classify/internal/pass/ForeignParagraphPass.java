@@ -2,7 +2,9 @@ package org.parasift.classify.internal.pass;
 
 import org.parasift.classify.Basis;
 import org.parasift.classify.Topic;
+import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
@@ -12,23 +14,24 @@ import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.LineForm;
-import org.parasift.token.Tokens;
 
 /** Withdraws the spam prediction for a segment in another language than its English article, such as a quotation. */
 public final class ForeignParagraphPass implements Pass {
     /** Shorter segments may be names or menus. */
     private static final int MIN_LENGTH = 60;
 
+    /** An article with this fraction in other languages probably has short segments in them too. */
+    private static final double MIXED = 0.15;
+
     private final PreparedText text;
-    private final LanguageDetector language;
+    private final EnglishCheck check;
     private final boolean overridesTopic;
     private final SegmentScores evenOdds;
-    private final Tokens tokens = new Tokens();
 
     /** Creates the pass. Unless {@code overridesTopic}, a quotation is dropped along with its off-topic article. */
     public ForeignParagraphPass(TextModelScorer textScorer, LanguageDetector language, boolean overridesTopic) {
         this.text = textScorer.text();
-        this.language = language;
+        this.check = language.englishCheck();
         this.overridesTopic = overridesTopic;
         this.evenOdds = new SegmentScores(textScorer);
         evenOdds.compute(UnknownLanguageScorer.of(textScorer.model()), 0);
@@ -39,10 +42,14 @@ public final class ForeignParagraphPass implements Pass {
         if (table.isOtherLanguage() || isDroppedWhole(table)) {
             return;
         }
+        boolean mixed = table.otherLanguageFraction() >= MIXED;
         for (int i = 0; i < table.size(); i++) {
             Segment segment = table.get(i);
             // The letters of a line of links may be those of URLs.
-            if (segment.canBeRescored() && text.form(i) != LineForm.LINKS && isForeign(segment)) {
+            if (!segment.canBeRescored() || text.form(i) == LineForm.LINKS) {
+                continue;
+            }
+            if (isForeign(segment) || (mixed && isProbablyForeign(segment))) {
                 segment.prediction.set(evenOdds, ArticleTopic.NONE);
                 segment.basis = Basis.UNKNOWN_LANGUAGE;
             }
@@ -55,11 +62,14 @@ public final class ForeignParagraphPass implements Pass {
 
     /** Tests whether a third of the prose is in another language, in which case the English topic score is unreliable. */
     private boolean isLargelyForeign(SegmentTable table) {
+        if (3 * table.otherLanguageFraction() >= 1) {
+            return true;
+        }
         long prose = 0;
         long foreign = 0;
         for (int i = 0; i < table.size(); i++) {
             Segment segment = table.get(i);
-            if (segment.length() >= MIN_LENGTH) {
+            if (isLong(segment)) {
                 prose += segment.length();
             }
             if (isForeign(segment)) {
@@ -70,7 +80,17 @@ public final class ForeignParagraphPass implements Pass {
     }
 
     private boolean isForeign(Segment segment) {
+        return isLong(segment)
+                && check.measure(text.page().chars(), segment.start, segment.end)
+                        .isOther();
+    }
+
+    private boolean isProbablyForeign(Segment segment) {
+        return check.isProbablyOther(text.page().chars(), segment.start, segment.end);
+    }
+
+    private boolean isLong(Segment segment) {
         return segment.length() >= MIN_LENGTH
-                && language.isOtherLanguage(text.page().chars(), segment.start, segment.end, tokens);
+                || Letters.weightedLength(text.page().chars(), segment.start, segment.end) >= MIN_LENGTH;
     }
 }

@@ -1,27 +1,49 @@
 package org.parasift.classify.internal.pass;
 
+import java.util.function.Supplier;
+import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.LanguageMix;
+import org.parasift.classify.internal.language.Mojibake;
 import org.parasift.classify.internal.score.PreparedText;
+import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segment.SegmentTable;
-import org.parasift.token.Tokens;
 
-/** Records whether an article is in another language than the one that a news model was trained on. */
+/** Records the language of an article, how much of it is not English, and whether it was decoded with the wrong charset. */
 public final class LanguagePass implements Pass {
-    private final PreparedText text;
-    private final LanguageDetector check;
-    private final Tokens tokens = new Tokens();
+    /** The garbled fraction at which an article in another language is unreadable. Its accents are enough. */
+    private static final double GARBLED = 0.01;
 
-    public LanguagePass(PreparedText text, LanguageDetector check) {
+    /** The same for an article that seems to be English, which the text model can read despite garbled names. */
+    private static final double GARBLED_ENGLISH = 0.2;
+
+    private final PreparedText text;
+    private final Supplier<String> identify;
+    private final EnglishCheck check;
+
+    public LanguagePass(PreparedText text, LanguageDetector detector) {
         this.text = text;
-        this.check = check;
+        this.identify = () -> detector.identify(new String(text.page().chars(), 0, text.length()));
+        this.check = detector.englishCheck();
     }
 
     @Override
     public void run(SegmentTable table) {
         char[] chars = text.page().chars();
-        boolean other = check.isOtherLanguage(chars, 0, text.length(), tokens);
-        table.setOtherLanguage(other);
-        table.setLanguage(other ? check.identify(new String(chars, 0, text.length())) : LanguageDetector.ENGLISH);
+        LanguageMix mix = check.measure(chars, 0, text.length());
+        if (Mojibake.isGarbled(chars, 0, text.length(), mix.isEnglish() ? GARBLED_ENGLISH : GARBLED)) {
+            table.markGarbled();
+            table.setOtherLanguage(true);
+            table.setTopic(ArticleTopic.NONE);
+            return;
+        }
+        table.setOtherLanguage(mix.isOther());
+        table.setOtherLanguageFraction(mix.otherFraction());
+        if (mix.isOther()) {
+            table.setLanguage(identify);
+        } else if (mix.isEnglish()) {
+            table.setLanguage(() -> LanguageDetector.ENGLISH);
+        }
     }
 }

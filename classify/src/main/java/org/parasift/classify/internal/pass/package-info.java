@@ -9,8 +9,8 @@
  *   <li>{@code ScoringPass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
- *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass} and
- *       {@code LongParagraphPass}
+ *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass},
+ *       {@code LongParagraphPass} and {@code EnglishParagraphPass}
  *   <li>{@code DecisionPass}
  *   <li>{@code TemplatePass}
  * </ol>

@@ -1,7 +1,10 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
@@ -18,6 +21,7 @@ public final class Analyzer {
     private final CompiledModel model;
     private final TextModelScorer scorer;
     private final Passes passes;
+    private final Optional<EnglishCheck> englishCheck;
     private final SegmentTable textTable;
     private final SegmentTable pageTable;
 
@@ -28,6 +32,7 @@ public final class Analyzer {
         this.model = model;
         this.scorer = new TextModelScorer(model.text());
         this.passes = generation.passes(model, scorer);
+        this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
                 new SegmentTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
         this.pageTable = new SegmentTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
@@ -63,7 +68,7 @@ public final class Analyzer {
         }
         discard();
         try {
-            PageStory story = PageStory.of(page, model);
+            PageStory story = PageStory.of(page, model, englishCheck);
             analyzeStory(story, settings);
             Passes pagePasses = new PagePasses(page, story, textTable).with(passes);
             pageTable.reset(settings);

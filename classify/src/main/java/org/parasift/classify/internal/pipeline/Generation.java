@@ -6,10 +6,12 @@ import java.util.Optional;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Link;
 import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.language.LearnedDetector;
 import org.parasift.classify.internal.legacy.LegacyLayout;
 import org.parasift.classify.internal.legacy.LineFormWeights;
 import org.parasift.classify.internal.legacy.TreeTopicPass;
 import org.parasift.classify.internal.pass.DecisionPass;
+import org.parasift.classify.internal.pass.EnglishParagraphPass;
 import org.parasift.classify.internal.pass.ErrorPagePass;
 import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LanguagePass;
@@ -84,7 +86,7 @@ public enum Generation {
         return new Passes(
                 segmentation(scorer.text()),
                 language(model, scorer.text()),
-                new ScoringPass(scorer, model.languageNeutral()),
+                new ScoringPass(scorer, model.languageNeutral(), model.language()),
                 topic(model, scorer),
                 rescoring(model, scorer),
                 new DecisionPass(model.policy(), model.topicPolicy(), hasLayout() && model.uses(FixedRule.SINGLE_LINE)),
@@ -135,6 +137,10 @@ public enum Generation {
         }
         if (model.uses(FixedRule.LONG_PARAGRAPH)) {
             passes.add(new LongParagraphPass(scorer, hasLayout()));
+        }
+        // This pass comes last because the others assume that the text model has scored the whole article.
+        if (model.languageNeutral().isPresent() && model.language().orElseThrow() instanceof LearnedDetector learned) {
+            passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
         }
         return List.copyOf(passes);
     }

@@ -22,7 +22,7 @@ record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
     Passes with(Passes text) {
         return new Passes(
                 table -> table.addParagraphs(page.article()),
-                table -> table.setOtherLanguage(!story.isEnglish()),
+                this::copyLanguage,
                 table -> table.score(page.scorer()),
                 this::copyTopic,
                 List.of(this::rescoreUnmarkedBlocks, this::rescoreErrorPage),
@@ -30,10 +30,20 @@ record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
                 text.templates());
     }
 
-    /** A short story in another language can pass for English in its own table, which lacks the declared language. */
+    private void copyLanguage(SegmentTable table) {
+        table.setOtherLanguage(!story.isEnglish());
+        if (!isMistakenForEnglish()) {
+            table.setLanguage(storyTable::language);
+        }
+    }
+
     private void copyTopic(SegmentTable table) {
-        boolean mistakenForEnglish = table.isOtherLanguage() && !storyTable.isOtherLanguage();
-        table.setTopic(mistakenForEnglish ? ArticleTopic.NONE : storyTable.topic());
+        table.setTopic(isMistakenForEnglish() ? ArticleTopic.NONE : storyTable.topic());
+    }
+
+    /** A short story in another language can pass for English in its own table, which lacks the declared language. */
+    private boolean isMistakenForEnglish() {
+        return !story.isEnglish() && !storyTable.isOtherLanguage();
     }
 
     /** Lets the text model decide the English blocks about which the markup says nothing. */

@@ -3,14 +3,15 @@ package org.parasift.classify.internal.pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
-import org.parasift.token.Tokens;
 
 /**
  * The part of a web page that the text model and the topic model read.
@@ -29,12 +30,12 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
     private static final Pattern ENGLISH = Pattern.compile("(?i)\\b(the|and|of|to|that|with|has|have|our|your)\\b");
 
     /** Selects the story of a page. */
-    static PageStory of(ScoredPage page, CompiledModel model) {
+    static PageStory of(ScoredPage page, CompiledModel model, Optional<EnglishCheck> check) {
         BlockScores blocks = page.scorer().blocks();
         boolean wholePage =
                 IntStream.range(0, page.article().paragraphs().size()).anyMatch(blocks::isUnmarked);
         Article story = wholePage ? page.article() : keptBlocks(page.article(), blocks, model.policy());
-        return new PageStory(story, wholePage, isEnglish(story, page.declaredLanguage(), model));
+        return new PageStory(story, wholePage, isEnglish(story, page.declaredLanguage(), check));
     }
 
     /** Returns the kept blocks, or the whole page if there are none. */
@@ -48,13 +49,13 @@ record PageStory(Article article, boolean isWholePage, boolean isEnglish) {
         return kept.isEmpty() ? page : Article.of(page.id(), kept);
     }
 
-    private static boolean isEnglish(Article story, String declaredLanguage, CompiledModel model) {
+    private static boolean isEnglish(Article story, String declaredLanguage, Optional<EnglishCheck> check) {
         String text = story.text();
         if (story.paragraphs().isEmpty() || (text.length() < SHORT && !showsEnglish(text, declaredLanguage))) {
             return false;
         }
-        return model.language().isEmpty()
-                || !model.language().get().isOtherLanguage(text.toCharArray(), 0, text.length(), new Tokens());
+        return check.isEmpty()
+                || !check.get().measure(text.toCharArray(), 0, text.length()).isOther();
     }
 
     private static boolean showsEnglish(String text, String declaredLanguage) {

@@ -134,6 +134,7 @@ public final class RemovalReasons {
             return "reads like a teaser headline";
         }
         return switch (feature.substring(0, feature.indexOf(':') + 1)) {
+            case "language:" -> "English line in an article in another language";
             case "word:", "chars:", "text:", "cues:" -> "wording typical of boilerplate";
             case "shape:" -> "length or formatting typical of boilerplate";
             case "position:" -> "position typical of boilerplate";

@@ -10,12 +10,13 @@ import org.parasift.classify.Verdict;
  * Gives even odds to text in a language that the model cannot classify.
  *
  * @param outputLayer an uncalibrated layer with the labels of the text model
+ * @param cause {@link Basis#UNKNOWN_LANGUAGE} or {@link Basis#WRONG_CHARSET}
  */
-public record UnknownLanguageScorer(OutputLayer outputLayer) implements SegmentScorer {
+public record UnknownLanguageScorer(OutputLayer outputLayer, Basis cause) implements SegmentScorer {
     /** Creates a scorer with the labels of a text model. */
     public static UnknownLanguageScorer of(TextModel model) {
         return new UnknownLanguageScorer(
-                OutputLayer.logistic(model.outputLayer().labels()));
+                OutputLayer.logistic(model.outputLayer().labels()), Basis.UNKNOWN_LANGUAGE);
     }
 
     @Override
@@ -26,11 +27,12 @@ public record UnknownLanguageScorer(OutputLayer outputLayer) implements SegmentS
 
     @Override
     public Basis basis(int segment) {
-        return Basis.UNKNOWN_LANGUAGE;
+        return cause;
     }
 
     @Override
     public Explanation explain(Verdict verdict, int segment, int output) {
-        return new Explanation(verdict, verdict.label(), output, 0, List.of(new Reason("unknown language", 1, 0)));
+        String name = cause == Basis.WRONG_CHARSET ? "wrong charset" : "unknown language";
+        return new Explanation(verdict, verdict.label(), output, 0, List.of(new Reason(name, 1, 0)));
     }
 }

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.segment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.score.SegmentScorer;
@@ -19,6 +20,7 @@ public final class SegmentTable {
     private static final int REUSED_ROWS = 4096;
 
     private static final int[] NO_LINES = {};
+    private static final Supplier<String> UNKNOWN_LANGUAGE = () -> LanguageDetector.UNKNOWN;
 
     private final TextModelScorer textScorer;
     private final int labels;
@@ -31,7 +33,9 @@ public final class SegmentTable {
     private ArticleSettings settings = ArticleSettings.DEFAULT;
     private @Nullable Article source;
     private boolean otherLanguage;
-    private String language = LanguageDetector.UNKNOWN;
+    private double otherLanguageFraction;
+    private Supplier<String> language = UNKNOWN_LANGUAGE;
+    private boolean garbled;
     private boolean scored;
     private boolean allStory;
     private @Nullable ArticleTopic topic;
@@ -66,7 +70,9 @@ public final class SegmentTable {
         size = 0;
         lines = 0;
         otherLanguage = false;
-        language = LanguageDetector.UNKNOWN;
+        otherLanguageFraction = 0;
+        language = UNKNOWN_LANGUAGE;
+        garbled = false;
         scored = false;
         allStory = false;
         topic = null;
@@ -154,14 +160,34 @@ public final class SegmentTable {
         return otherLanguage;
     }
 
-    /** Records the code of the article's language. */
-    public void setLanguage(String code) {
+    /** Records the fraction of the article that is not in the text model's language. */
+    public void setOtherLanguageFraction(double fraction) {
+        otherLanguageFraction = fraction;
+    }
+
+    /** Returns the fraction of the article that is not in the text model's language. */
+    public double otherLanguageFraction() {
+        return otherLanguageFraction;
+    }
+
+    /** Records that the article was decoded with the wrong charset. */
+    public void markGarbled() {
+        garbled = true;
+    }
+
+    /** Returns whether the article was decoded with the wrong charset. */
+    public boolean isGarbled() {
+        return garbled;
+    }
+
+    /** Records how to find the code of the article's language, which is done only if it is needed. */
+    public void setLanguage(Supplier<String> code) {
         language = code;
     }
 
     /** Returns the code of the article's language, or {@link LanguageDetector#UNKNOWN}. */
     public String language() {
-        return language;
+        return language.get();
     }
 
     /** Fills the scores of all segments. */

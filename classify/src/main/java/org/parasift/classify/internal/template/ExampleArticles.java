@@ -61,7 +61,7 @@ public final class ExampleArticles implements Serializable {
             Paragraph paragraph = verdict.paragraph();
             line.open(article.text(), paragraph.start(), paragraph.end());
             boolean otherLanguage =
-                    verdict.basis() == Basis.LANGUAGE_NEUTRAL || verdict.basis() == Basis.UNKNOWN_LANGUAGE;
+                    verdict.basis() == Basis.LANGUAGE_NEUTRAL || verdict.basis().isUnreadable();
             for (long key : recurringKeys(siteKey, line)) {
                 observations.add(new Observation(
                         key,

@@ -58,7 +58,12 @@ public final class LanguageCheck {
         return other > latin
                 || (latin >= ENOUGH_LETTERS
                         && the(text, from, to) * LETTERS_PER_THE < latin
-                        && hasUnknownWords(text, from, to, scratch));
+                        && hasUnknownWords(text, from, to, ENOUGH_WORDS, scratch));
+    }
+
+    /** Applies only the lexicon, to a text of any length. This is weaker evidence than {@link #isUnknown}. */
+    public boolean hasFewKnownWords(char[] text, int from, int to, Tokens scratch) {
+        return hasUnknownWords(text, from, to, 2, scratch);
     }
 
     /** Returns whether <i>the</i> is frequent in samples from across the text, which makes other checks unnecessary. */
@@ -90,7 +95,7 @@ public final class LanguageCheck {
         return c >= 0x2E80 && c < 0xFB00;
     }
 
-    private boolean hasUnknownWords(char[] text, int from, int to, Tokens tokens) {
+    private boolean hasUnknownWords(char[] text, int from, int to, int minWords, Tokens tokens) {
         if (lexicon.isEmpty()) {
             return false;
         }
@@ -106,7 +111,7 @@ public final class LanguageCheck {
                 unknown += Arrays.binarySearch(known, key) < 0 ? 1 : 0;
             }
         }
-        return all >= ENOUGH_WORDS && unknown > UNKNOWN_SHARE * all;
+        return all >= minWords && unknown > UNKNOWN_SHARE * all;
     }
 
     private long[] words(Lexicon learned) {

@@ -81,6 +81,7 @@ public record DetailedRecords(String dropLabel) {
         return switch (verdict.basis()) {
             case SUBJECT -> "article may be off-topic";
             case UNKNOWN_LANGUAGE -> "unknown language";
+            case WRONG_CHARSET -> "wrong charset";
             case UNKNOWN_WORDS -> "no known words";
             default -> "may be boilerplate";
         };

@@ -8,6 +8,7 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
@@ -31,7 +32,7 @@ public final class JsonRecords {
         return outcome == Outcome.USUAL ? ours : ours.put("outcome", outcome.field());
     }
 
-    /** Adds the outcome and, if the model has a topic model, the topic and its probability. */
+    /** Adds the outcome and, if the model reports them, the topic, its probability and the language. */
     static JsonWriter withArticleResult(JsonWriter ours, CleanedArticle result) {
         withOutcome(ours, result.outcome());
         result.topic().ifPresent(topic -> {
@@ -39,6 +40,9 @@ public final class JsonRecords {
             String value = probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "null";
             ours.put("topic", topic.status().field()).putJson("topic_probability", value);
         });
+        if (result.topic().isPresent() || !result.language().equals(LanguageDetector.UNKNOWN)) {
+            ours.put("detected_language", result.language()); // "language" is the one that a web page declares
+        }
         return ours;
     }
 

@@ -1,0 +1,10 @@
+package org.parasift.classify.internal.language;
+
+/** Tells English from all other languages, including unknown ones. Allocates nothing. Owned by one thread. */
+public interface EnglishCheck {
+    /** Measures how much of a text is English, from a bounded sample. The result is valid until the next call. */
+    LanguageMix measure(char[] text, int from, int to);
+
+    /** Returns whether a short text is more likely in another language than in English. Names often are. */
+    boolean isProbablyOther(char[] text, int from, int to);
+}
