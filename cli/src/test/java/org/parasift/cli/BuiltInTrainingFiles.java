@@ -61,6 +61,9 @@ final class BuiltInTrainingFiles {
         }
         write(folder.resolve("topics/news-pool.jsonl.xz"), lines(12, i -> files.topicArticle("pool", i)));
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
+        for (String name : List.of("sib200-train", "text-multi")) {
+            write(folder.resolve("languages/" + name + ".jsonl.xz"), lines(20, BuiltInTrainingFiles::germanSentence));
+        }
         return folder;
     }
 
@@ -113,6 +116,11 @@ final class BuiltInTrainingFiles {
                         isSport(number) ? "sports" : "world",
                         words(number, 5),
                         String.join("\\n", withBoilerplate(story(number))));
+    }
+
+    private static String germanSentence(int number) {
+        return """
+                {"language": "de", "text": "Die Regierung hat die Grenze nach %d Tagen wieder geöffnet."}""".formatted(number);
     }
 
     private String topicArticle(String name, int number) {

@@ -78,7 +78,8 @@ class RetrainingTest {
     @Test
     void allStagesTogetherGiveAWorkingModel() throws IOException {
         assertThat(computed(first))
-                .isEqualTo("topic model, data, other languages, word vectors, first stage, second stage, calibration");
+                .isEqualTo(
+                        "topic model, language identifier, data, other languages, word vectors, first stage, second stage, calibration");
         Model model = ModelFile.read(shared.resolve("first.psm"));
         assertThat(model.secondTrees().orElseThrow().size()).isEqualTo(15 + 5);
         assertThat(model.otherLanguages()).isPresent();
@@ -107,6 +108,7 @@ class RetrainingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topic.words.cost = 2                 | topic model
+            language-id.characters.cost = 2      | language identifier
             second-stage.boilerplate.lambda = 1  | second stage, calibration
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
@@ -163,7 +165,8 @@ class RetrainingTest {
     void changedTopicLabelsDoNotRepeatTheParagraphModel() throws IOException {
         writeFiles(folder);
         Files.writeString(folder.resolve("train/labels/topics.csv"), "article,subject\npool1,other\n");
-        assertThat(computed(train(folder, output(), "", "--cache", cache()))).isEqualTo("topic model, data");
+        assertThat(computed(train(folder, output(), "", "--cache", cache())))
+                .isEqualTo("topic model, language identifier, data");
     }
 
     @Test

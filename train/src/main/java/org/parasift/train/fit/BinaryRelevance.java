@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.Link;
@@ -42,6 +43,7 @@ public final class BinaryRelevance {
     private final List<String> labels;
     private final FeatureRecipe recipe;
     private final int texts;
+    private final int weightBudget;
 
     /** The texts, followed by the names of the labels if the recipe has vectors. */
     private final List<Example> examples = new ArrayList<>();
@@ -63,14 +65,30 @@ public final class BinaryRelevance {
 
     /** Extracts the features of all texts. */
     public BinaryRelevance(MultiLabelCorpus corpus, FeatureRecipe recipe) {
-        this.labels = corpus.labels();
+        this(corpus.labels(), corpus.texts().counted(), corpus::labels, recipe, WEIGHT_BUDGET);
+    }
+
+    /**
+     * Extracts the features of rows that are not in a corpus.
+     *
+     * @param labels all labels, sorted
+     * @param labelsOfRow returns the labels of the row with an index, which may be none
+     * @param weightBudget the weights that all labels keep together
+     */
+    public BinaryRelevance(
+            List<String> labels,
+            List<Example> rows,
+            IntFunction<List<String>> labelsOfRow,
+            FeatureRecipe recipe,
+            int weightBudget) {
+        this.labels = labels;
         this.recipe = recipe;
-        this.texts = corpus.size();
+        this.texts = rows.size();
+        this.weightBudget = weightBudget;
         this.positives = new BitSet[labels.size()];
         Arrays.setAll(positives, label -> new BitSet());
-        List<Example> rows = corpus.texts().counted();
         for (int i = 0; i < rows.size(); i++) {
-            add(rows.get(i), corpus.labels(i));
+            add(rows.get(i), labelsOfRow.apply(i));
         }
         for (Example name : ExtractedRows.nameRows(labels, recipe)) {
             add(name, List.of(name.label()));
@@ -128,7 +146,7 @@ public final class BinaryRelevance {
         LinearFit fit = trained.fit();
         double[] weights = new double[rows.columns()];
         Arrays.setAll(weights, column -> weightForYes(fit, column));
-        int maxWeights = Math.max(MIN_WEIGHTS_PER_LABEL, WEIGHT_BUDGET / labels.size());
+        int maxWeights = Math.max(MIN_WEIGHTS_PER_LABEL, weightBudget / labels.size());
         return LabelWeights.quantize(weightForYes(fit, rows.columns()), weights, maxWeights);
     }
 

@@ -18,6 +18,8 @@ import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.data.TrainingFiles;
+import org.parasift.train.internal.language.LanguageIdData;
+import org.parasift.train.internal.language.LanguageIdTraining;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicTraining;
@@ -46,6 +48,8 @@ final class BuiltInStages {
     /** Trains the model. The short stages come first, so that a fault in their data shows early. */
     Model run() throws IOException {
         Model topic = Stage.TOPIC_MODEL.run(cache, settings, files.hashes(), StageCodecs.MODEL, this::topicModel);
+        Model identifier = Stage.LANGUAGE_IDENTIFIER.run(
+                cache, settings, files.hashes(), StageCodecs.MODEL, this::languageIdentifier);
         // Later stages depend only on what the reader has used, and so not on the topic model's files.
         SortedMap<String, String> dataKey =
                 Stage.DATA.run(cache, settings, files.hashes(), StageCodecs.HASHES, own -> DataKey.of(data()));
@@ -54,7 +58,7 @@ final class BuiltInStages {
         Model paragraphs = Stage.CALIBRATION.run(
                 cache, settings, dataKey, StageCodecs.MODEL, own -> calibratedModel(dataKey, own));
         reportScores(paragraphs);
-        return assemble(paragraphs, languages, topic);
+        return assemble(paragraphs, languages, topic, identifier);
     }
 
     /** Returns an otherwise empty model with the topic model and its manifest entries. */
@@ -64,6 +68,15 @@ final class BuiltInStages {
         return StageCodecs.EMPTY
                 .withTopicModel(TopicTraining.fit(topics.articles(), own))
                 .withManifest(TopicTraining.manifest(topics));
+    }
+
+    /** Returns an otherwise empty model with the language identifier and its manifest entries. */
+    private Model languageIdentifier(Settings own) throws IOException {
+        LanguageIdData samples = LanguageIdData.read(files.dataFolder(), files.labelFolder(), own);
+        files.requireUnchanged();
+        return StageCodecs.EMPTY
+                .withLanguageIdModel(LanguageIdTraining.fit(samples, own))
+                .withManifest(samples.manifest());
     }
 
     private NewsData data() throws IOException {
@@ -121,15 +134,17 @@ final class BuiltInStages {
         });
     }
 
-    private Model assemble(Model paragraphs, MarkupModel languages, Model topic) {
+    private Model assemble(Model paragraphs, MarkupModel languages, Model topic, Model identifier) {
         Model model = paragraphs
                 .withOtherLanguages(languages)
+                .withLanguageIdModel(identifier.languageIdModel().orElseThrow())
                 .withTopicModel(topic.topicModel().orElseThrow());
         for (FixedRule rule : settings.rules("omitted-rules")) {
             model = model.without(rule);
         }
         Map<String, String> manifest = new TreeMap<>(paragraphs.manifest());
         manifest.putAll(topic.manifest());
+        manifest.putAll(identifier.manifest());
         manifest.putAll(settings.without("markup").manifest());
         return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
     }

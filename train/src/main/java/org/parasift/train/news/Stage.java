@@ -16,6 +16,7 @@ import org.parasift.train.internal.settings.Settings;
  */
 enum Stage {
     TOPIC_MODEL("seed", "topic"),
+    LANGUAGE_IDENTIFIER("seed", "language-id"),
     DATA("data"),
     OTHER_LANGUAGES(DATA, "seed", "other-languages"),
     WORD_VECTORS(DATA, "seed", "word-vectors"),
