@@ -41,6 +41,7 @@ import picocli.CommandLine.ScopeType;
             RenderCommand.class,
             SparkCommand.class,
             TemplatesCommand.class,
+            LanguageIdCommand.class,
             TopicCommand.class,
             TribuoCommands.Train.class,
             TribuoCommands.Predict.class,

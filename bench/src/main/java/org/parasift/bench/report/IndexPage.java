@@ -24,6 +24,7 @@ public record IndexPage(List<StoredReport> reports) {
             "peers",
             "blind",
             "topic",
+            "language-id",
             "builtin",
             "tokenizers",
             "",
