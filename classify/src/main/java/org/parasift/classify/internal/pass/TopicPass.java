@@ -5,6 +5,7 @@ import java.util.function.IntPredicate;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
@@ -19,6 +20,9 @@ import org.parasift.features.Page;
 
 /** Estimates the topic of an article from its title and its story, which is the segments that their own scores keep. */
 public final class TopicPass implements Pass {
+    /** A shorter text in another language may be identified, but says too little about its topic. */
+    private static final int MIN_LENGTH = 100;
+
     private final TopicClassifier classifier;
     private final LanguageDetector detector;
     private final DecisionPolicy policy;
@@ -75,8 +79,11 @@ public final class TopicPass implements Pass {
         if (!table.isOtherLanguage()) {
             return LanguageDetector.ENGLISH;
         }
-        return classifier.isMultilingual()
-                ? detector.identify(TopicScorer.languageSample(page, title, isStory))
-                : LanguageDetector.UNKNOWN;
+        if (!classifier.isMultilingual()) {
+            return LanguageDetector.UNKNOWN;
+        }
+        String sample = TopicScorer.languageSample(page, title, isStory);
+        boolean tooShort = Letters.weightedLength(sample.toCharArray(), 0, sample.length()) < MIN_LENGTH;
+        return tooShort ? LanguageDetector.UNKNOWN : detector.identify(sample);
     }
 }
