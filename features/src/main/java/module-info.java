@@ -6,6 +6,8 @@ module org.parasift.features {
 
     // Subpackages are internal.
     exports org.parasift.features;
+    exports org.parasift.features.hash to
+            org.parasift.classify;
     exports org.parasift.features.text to
             org.parasift.classify;
 }

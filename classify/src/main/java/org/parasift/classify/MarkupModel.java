@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -14,8 +15,10 @@ import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.TreeSection;
+import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.markup.BlockRows;
+import org.parasift.classify.internal.markup.WordingScore;
 import org.parasift.classify.internal.tree.Ensemble;
 
 /**
@@ -23,7 +26,7 @@ import org.parasift.classify.internal.tree.Ensemble;
  * trees give each block the log-odds of spam. Immutable and thread-safe; see {@link ParagraphClassifier#withMarkup}.
  */
 public final class MarkupModel {
-    private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "OMIT", "MANI");
+    private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "WORD", "OMIT", "MANI");
     private static @Nullable MarkupModel builtIn;
 
     private final BlockModel blocks;
@@ -52,12 +55,27 @@ public final class MarkupModel {
      * @throws IllegalArgumentException if the trees have other columns or more than one output
      */
     public static MarkupModel of(Trees first, Trees second, Map<String, String> manifest) {
-        return validated(new BlockModel(first.ensemble(), second.ensemble(), Set.of()), manifest);
+        return validated(new BlockModel(first.ensemble(), second.ensemble(), Set.of(), Optional.empty()), manifest);
+    }
+
+    /**
+     * Creates a model for plain text that also reads the wording of lines, for {@link Model#withOtherLanguages}.
+     *
+     * @param wording one score over the character n-grams of a line, as the model format describes them
+     * @param first trees over the columns of {@link MarkupRows#ofText(org.parasift.text.Article, TextScores)}
+     * @param second trees over the columns of {@link MarkupRows#secondStage}
+     * @param manifest a description of the training data and settings
+     * @return the model
+     * @throws IllegalArgumentException if the trees have other columns, or any part has more than one output
+     */
+    public static MarkupModel of(TextScores wording, Trees first, Trees second, Map<String, String> manifest) {
+        Optional<WordingScore> score = Optional.of(new WordingScore(wording.weights()));
+        return validated(new BlockModel(first.ensemble(), second.ensemble(), Set.of(), score), manifest);
     }
 
     private static MarkupModel validated(BlockModel blocks, Map<String, String> manifest) {
         WebPage page = new WebPage.Builder().build("", "", PageMetadata.NONE, List.of(), "", "");
-        BlockRows empty = BlockRows.of(page.tree(), blocks.hasRoles());
+        BlockRows empty = blocks.rows(page.tree());
         Ensemble first = blocks.first();
         Ensemble second = blocks.second();
         if (first.outputs() != 1
@@ -88,8 +106,10 @@ public final class MarkupModel {
         try {
             Ensemble first = new Ensemble(file.required("MRK1", TreeSection::read));
             Ensemble second = new Ensemble(file.required("MRK2", TreeSection::read));
+            Optional<WordingScore> wording =
+                    file.optional("WORD", from -> new WordingScore(WeightSections.readWeights(from, Optional.empty())));
             SortedMap<String, String> manifest = file.required("MANI", ModelContainer::readManifest);
-            return validated(new BlockModel(first, second, file.omitted()), manifest);
+            return validated(new BlockModel(first, second, file.omitted(), wording), manifest);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
@@ -102,12 +122,24 @@ public final class MarkupModel {
      * @throws IOException if writing fails
      */
     public void write(OutputStream out) throws IOException {
-        ModelContainer.write(blocks.hasRoles() || !omittedRules().isEmpty() ? 4 : 3, this::writeSections, out);
+        ModelContainer.write(formatVersion(), this::writeSections, out);
+    }
+
+    /** Returns the oldest format version that has all sections of this model. */
+    int formatVersion() {
+        if (blocks.wording().isPresent()) {
+            return 5;
+        }
+        return blocks.hasRoles() || !omittedRules().isEmpty() ? 4 : 3;
     }
 
     void writeSections(ModelWriter file) throws IOException {
         file.section("MRK1", to -> TreeSection.write(blocks.first().nodes(), to));
         file.section("MRK2", to -> TreeSection.write(blocks.second().nodes(), to));
+        file.optional(
+                "WORD",
+                blocks.wording(),
+                (score, to) -> WeightSections.writeWeights(score.weights(), Optional.empty(), false, to));
         ModelContainer.writeOmitted(omittedRules(), file);
         file.section("MANI", to -> to.writeMap(manifest, to::writeText, to::writeText));
     }
@@ -119,7 +151,8 @@ public final class MarkupModel {
      * @return the new model
      */
     public MarkupModel without(FixedRule rule) {
-        return new MarkupModel(new BlockModel(blocks.first(), blocks.second(), rule.addedTo(omittedRules())), manifest);
+        Set<FixedRule> omitted = rule.addedTo(omittedRules());
+        return new MarkupModel(new BlockModel(blocks.first(), blocks.second(), omitted, blocks.wording()), manifest);
     }
 
     /** {@return the hand-set rules that are switched off} */

@@ -1,11 +1,14 @@
 package org.parasift.classify;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.internal.markup.BlockRows;
+import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.StoryParts;
 import org.parasift.classify.internal.markup.TextPage;
+import org.parasift.classify.internal.markup.WordingScore;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.text.Article;
 
@@ -35,6 +38,18 @@ public final class MarkupRows {
      */
     public static MarkupRows ofText(Article article) {
         return new MarkupRows(BlockRows.of(TextPage.of(article, new Layout(article)), true));
+    }
+
+    /**
+     * Extracts the features of {@link #ofText(Article)}, and those of each line's wording and of lists.
+     *
+     * @param article the text
+     * @param wording the wording score; see {@link MarkupModel#of(TextScores, Trees, Trees, Map)}
+     * @return one row per paragraph, after wrapped lines are joined
+     */
+    public static MarkupRows ofText(Article article, TextScores wording) {
+        PageTree page = TextPage.of(article, new Layout(article));
+        return new MarkupRows(BlockRows.of(page, new WordingScore(wording.weights())));
     }
 
     /**

@@ -40,6 +40,9 @@ final class ModelSections {
         if (!model.templates().isEmpty() || model.languageIdModel().isPresent()) {
             return 5;
         }
+        if (model.otherLanguages().filter(lines -> lines.formatVersion() == 5).isPresent()) {
+            return 5;
+        }
         if (model.pipeline().generation() == Generation.NEWS_4
                 || model.otherLanguages().isPresent()
                 || !model.omittedRules().isEmpty()

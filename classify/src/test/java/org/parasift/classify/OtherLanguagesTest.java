@@ -3,7 +3,11 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
@@ -36,6 +40,46 @@ class OtherLanguagesTest {
     @Test
     void keepsACleanArticleWhole() {
         assertThat(clean(model, STORY).text()).isEqualTo(STORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Lesen Sie auch: Bahn erhöht im Dezember die Preise",
+                "Von Anna Feldmann",
+                "© 2026 Nordkurier am Abend. Alle Rechte vorbehalten.",
+                "Folgen Sie uns auf WhatsApp, um keine Nachricht mehr zu verpassen."
+            })
+    void removesOneLineOfBoilerplateAfterAStory(String line) {
+        assertThat(clean(model, STORY + line + "\n").text()).isEqualTo(STORY);
+    }
+
+    @Test
+    void removesAnEditorCreditInChinese() {
+        String story = """
+                秘鲁和厄瓜多尔两国外交部周一宣布，因燃料走私争端而关闭十一天的边境大桥已经重新开放。
+                秘鲁指责厄瓜多尔放任边境地区的犯罪团伙活动，厄瓜多尔政府对此予以否认。
+                两国曾于1995年因边界问题爆发短暂战争，并在三年后签署和平条约。
+                """;
+        CleanedArticle cleaned = clean(model, story + "（责任编辑：林晓）\n");
+        assertThat(cleaned.text()).isEqualTo(story);
+        assertThat(cleaned.removed().get(0).reason()).isIn("byline or author note", "wording typical of boilerplate");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "%d. Provinz %s\nLastwagen: 1%1$d Fahrzeuge\nBusse: %1$d Fahrzeuge\n",
+                "%2$s: 4%1$d,5 %%\n",
+                "- %2$s | %1$d | 20%1$d\n"
+            })
+    void keepsAListAtTheEndOfAStory(String rowFormat) {
+        StringBuilder text = new StringBuilder(STORY + "So viele Fahrzeuge warteten zuletzt an den Übergängen:\n");
+        List<String> places = List.of("Tumbes", "Piura", "El Oro", "Loja", "Cajamarca", "Amazonas", "Zamora", "Loreto");
+        for (int i = 0; i < places.size(); i++) {
+            text.append(String.format(Locale.ROOT, rowFormat, i + 1, places.get(i)));
+        }
+        assertThat(clean(model, text.toString()).text()).isEqualTo(text.toString());
     }
 
     @Test

@@ -59,6 +59,9 @@ final class BuiltInTrainingFiles {
         for (String name : List.of("html-dev", "html-extra", "html-more")) {
             write(folder.resolve("html/" + name + ".jsonl.xz"), lines(4, i -> files.webPage(name, i)));
         }
+        for (String name : List.of("dev-readability", "dev-trafilatura")) {
+            write(folder.resolve("html/" + name + ".jsonl.xz"), lines(2, i -> files.article("html-dev", i)));
+        }
         write(folder.resolve("topics/news-pool.jsonl.xz"), lines(12, i -> files.topicArticle("pool", i)));
         write(folder.resolve("topics/multi-pool.jsonl.xz"), lines(2, i -> files.article("multi", i)));
         for (String name : List.of("sib200-train", "text-multi")) {
@@ -75,6 +78,11 @@ final class BuiltInTrainingFiles {
         for (String name : List.of("english", "other-languages", "test")) {
             write(folder.resolve("recent/" + name + ".csv"), LABEL_HEADER);
         }
+        for (String name : List.of("dev-readability", "dev-trafilatura", "html-more", "text-multi", "text-news")) {
+            write(folder.resolve("languages/" + name + ".csv"), LABEL_HEADER);
+        }
+        write(folder.resolve("languages/test-sites.txt"), "");
+        write(folder.resolve("languages/written.txt"), "de promo Jetzt abonnieren\nde heading Hintergrund\n");
         write(folder.resolve("subjects.csv"), "article,subject\n");
         write(folder.resolve("topics.csv"), "article,subject\n");
         try (Stream<Path> written = Files.list(Run.PROJECT.resolve("train/labels/synthetic"))) {

@@ -3,6 +3,7 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureFamily;
@@ -83,11 +84,26 @@ final class MatrixExtractor {
         return join(labels, label, group, start, parts);
     }
 
+    /** Extracts the keys of each row's text, as {@link TextScoreFitter#ofKeys} describes. */
+    static FeatureMatrix ofKeys(List<Example> examples, List<String> labels, Function<String, long[]> keys) {
+        int[] label =
+                examples.stream().mapToInt(row -> labels.indexOf(row.label())).toArray();
+        int[] start = new int[examples.size() + 1];
+        Part all = new Part();
+        for (int r = 0; r < label.length; r++) {
+            all.addNormalized(keys.apply(examples.get(r).text()));
+            start[r + 1] = all.size;
+        }
+        return join(labels, label, IntStream.range(0, label.length).toArray(), start, new Part[] {all});
+    }
+
     /** The features of consecutive rows. */
     private static final class Part {
         long[] keys = new long[1 << 12];
         float[] values = new float[1 << 12];
         int size;
+
+        Part() {}
 
         /** Extracts each row {@code r} in a range, and stores its number of features in {@code sizes[r + 1]}. */
         Part(List<Example> examples, int[] group, int from, int to, FeatureExtractor extractor, int[] sizes) {
@@ -105,14 +121,31 @@ final class MatrixExtractor {
         }
 
         private void add(FeatureVector vector) {
-            if (size + vector.size() > keys.length) {
-                int capacity = Math.max(size + vector.size(), keys.length + keys.length / 2);
-                keys = Arrays.copyOf(keys, capacity);
-                values = Arrays.copyOf(values, capacity);
-            }
+            reserve(vector.size());
             for (int i = 0; i < vector.size(); i++) {
                 keys[size] = vector.key(i);
                 values[size++] = vector.value(i);
+            }
+        }
+
+        /** Sorts the keys of a row, and adds each distinct one. */
+        private void addNormalized(long[] row) {
+            Arrays.sort(row);
+            reserve(row.length);
+            float value = (float) (1 / Math.sqrt(row.length));
+            for (int i = 0; i < row.length; i++) {
+                if (i == 0 || row[i] != row[i - 1]) {
+                    keys[size++] = row[i];
+                }
+                values[size - 1] += value;
+            }
+        }
+
+        private void reserve(int more) {
+            if (size + more > keys.length) {
+                int capacity = Math.max(size + more, keys.length + keys.length / 2);
+                keys = Arrays.copyOf(keys, capacity);
+                values = Arrays.copyOf(values, capacity);
             }
         }
     }

@@ -2,6 +2,7 @@ package org.parasift.train.fit;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.parasift.classify.Link;
 import org.parasift.classify.TextScores;
 import org.parasift.features.FeatureExtractor;
@@ -20,6 +21,7 @@ public final class TextScoreFitter {
 
     private final String name;
     private final FeatureMatrix rows;
+    private final TrainerSpec trainer;
 
     /** Whether rows are whole articles, whose values are multiplied by the {@linkplain FeatureMatrix#rarity rarity} of their column. */
     private final boolean articles;
@@ -30,12 +32,13 @@ public final class TextScoreFitter {
      */
     public TextScoreFitter(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
-        this(name, extract(labels, examples, weight, extractor), false);
+        this(name, extract(labels, examples, weight, extractor), PARAGRAPHS, false);
     }
 
-    private TextScoreFitter(String name, FeatureMatrix rows, boolean articles) {
+    private TextScoreFitter(String name, FeatureMatrix rows, TrainerSpec trainer, boolean articles) {
         this.name = name;
         this.rows = rows;
+        this.trainer = trainer;
         this.articles = articles;
     }
 
@@ -55,7 +58,23 @@ public final class TextScoreFitter {
      */
     public static TextScoreFitter ofArticles(
             String name, List<String> labels, List<Example> examples, float[] weight, FeatureExtractor extractor) {
-        return new TextScoreFitter(name, extract(labels, examples, weight, extractor), true);
+        return new TextScoreFitter(name, extract(labels, examples, weight, extractor), ARTICLES, true);
+    }
+
+    /**
+     * Creates a fitter for features that no recipe describes. Each occurrence of a key counts 1 / sqrt(number of keys in
+     * its row), and only the {@code maxFeatures} most frequent keys are used. Internal to Parasift.
+     */
+    public static TextScoreFitter ofKeys(
+            String name,
+            List<String> labels,
+            List<Example> examples,
+            float[] weight,
+            Function<String, long[]> keys,
+            int maxFeatures,
+            TrainerSpec trainer) {
+        FeatureMatrix rows = MatrixExtractor.ofKeys(examples, labels, keys).mostFrequentColumns(maxFeatures);
+        return new TextScoreFitter(name, rows.weighing(weight.clone()), trainer, false);
     }
 
     /** {@return the number of rows} */
@@ -77,8 +96,7 @@ public final class TextScoreFitter {
         }
         FeatureMatrix some = rows.subset(chosen);
         double[] rarity = articles ? some.rarity() : new double[0];
-        LinearFit fitted =
-                LinearTrainer.train(articles ? ARTICLES : PARAGRAPHS, articles ? some.times(rarity) : some, seed);
+        LinearFit fitted = LinearTrainer.train(trainer, articles ? some.times(rarity) : some, seed);
         // Log-odds are the difference of two softmax scores, or half the difference of two one-vs-rest scores.
         double part = fitted.link() == Link.ONE_VS_REST ? 0.5 : 1;
         double[] weights = new double[rows.columns()];

@@ -9,6 +9,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.MarkupRows;
+import org.parasift.classify.TextScores;
 import org.parasift.classify.Trees;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TooFewRowsException;
@@ -69,6 +70,23 @@ public final class BlockTraining<T> {
      * @throws TooFewRowsException if the pages are from fewer than two sites
      */
     public MarkupModel fit(Predicate<T> selected, Map<String, String> manifest, double offset) {
+        return fit(selected, manifest, offset, MarkupModel::of);
+    }
+
+    /** Fits a model as {@link #fit(Predicate, Map, double)} does, to rows that were extracted with a wording score. */
+    public MarkupModel fit(Predicate<T> selected, Map<String, String> manifest, double offset, TextScores wording) {
+        return fit(
+                selected,
+                manifest,
+                offset,
+                (first, second, entries) -> MarkupModel.of(wording, first, second, entries));
+    }
+
+    private interface ModelFactory {
+        MarkupModel of(Trees first, Trees second, Map<String, String> manifest);
+    }
+
+    private MarkupModel fit(Predicate<T> selected, Map<String, String> manifest, double offset, ModelFactory factory) {
         List<Page<T>> train =
                 pages.stream().filter(page -> selected.test(page.source)).toList();
         List<String> sites = train.stream().map(Page::site).distinct().sorted().toList();
@@ -112,7 +130,7 @@ public final class BlockTraining<T> {
         Trees second = Trees.builder(wider, new double[] {offset})
                 .all(0, TreeFitter.fit(table, secondSpec, seed))
                 .build();
-        return MarkupModel.of(mean, second, entries);
+        return factory.of(mean, second, entries);
     }
 
     private void sample(Page<?> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {

@@ -53,8 +53,8 @@ final class BuiltInStages {
         // Later stages depend only on what the reader has used, and so not on the topic model's files.
         SortedMap<String, String> dataKey =
                 Stage.DATA.run(cache, settings, files.hashes(), StageCodecs.HASHES, own -> DataKey.of(data()));
-        MarkupModel languages =
-                Stage.OTHER_LANGUAGES.run(cache, settings, dataKey, Codec.MARKUP_MODEL, this::otherLanguages);
+        MarkupModel languages = Stage.OTHER_LANGUAGES.run(
+                cache, settings, otherLanguagesKey(dataKey), Codec.MARKUP_MODEL, this::otherLanguages);
         Model paragraphs = Stage.CALIBRATION.run(
                 cache, settings, dataKey, StageCodecs.MODEL, own -> calibratedModel(dataKey, own));
         reportScores(paragraphs);
@@ -90,6 +90,13 @@ final class BuiltInStages {
             data = read;
         }
         return data;
+    }
+
+    private Map<String, String> otherLanguagesKey(Map<String, String> dataKey) {
+        Map<String, String> key = new TreeMap<>(files.hashes());
+        key.keySet().removeIf(file -> !OtherLanguageData.isOwnFile(file));
+        key.putAll(dataKey);
+        return key;
     }
 
     private MarkupModel otherLanguages(Settings own) throws IOException {
@@ -145,6 +152,11 @@ final class BuiltInStages {
         Map<String, String> manifest = new TreeMap<>(paragraphs.manifest());
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());
+        languages.manifest().forEach((key, hash) -> {
+            if (key.startsWith(OtherLanguageData.HASH)) {
+                manifest.put(key, hash);
+            }
+        });
         manifest.putAll(settings.without("markup").manifest());
         return model.withManifest(manifest).withGolden(Fitter.GOLDEN);
     }

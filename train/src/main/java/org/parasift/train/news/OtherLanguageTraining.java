@@ -1,13 +1,10 @@
 package org.parasift.train.news;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -15,30 +12,36 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.MarkupRows;
+import org.parasift.classify.TextScores;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.BlockTraining;
-import org.parasift.train.markup.LabelledPage;
 
 /**
- * Trains the model for plain text and Markdown in languages other than English. Its features need no knowledge of a
- * language, so it also learns from the much larger English data, most of it with the letters scrambled so that English
- * phrases cannot be relied on.
+ * Trains the model for plain text and Markdown in languages other than English. Its trees read the layout of lines
+ * and one score for their wording. They also learn from the much larger English data, most of it with the letters
+ * scrambled, as in a language whose wording is unknown.
  */
 public final class OtherLanguageTraining {
-    /** The language of the labelled articles that are not English; most are in languages of India. */
+    /** The language of a scraped article whose record does not name one. */
     public static final String SCRAPED = "scraped";
 
-    private static final String ENGLISH = "en";
+    static final String ENGLISH = "en";
 
     private static final Pattern WORD = Pattern.compile("\\b(?!https?\\b)[A-Za-z]+");
 
     private final Settings settings;
-    private final List<Text> texts;
-    private final BlockTraining<Text> training;
+    private final OtherLanguageData data;
+    private final List<WeightedText> training = new ArrayList<>();
+
+    /** The English texts whose letters are not scrambled. Sites in any language have some English boilerplate. */
+    private final List<Text> plainEnglish = new ArrayList<>();
+
     private final SplittableRandom random;
+
+    private record WeightedText(Text text, double weight) {}
 
     /** A labelled text or whole page, with one row per line. Its language is a code or {@link #SCRAPED}. */
     public record Text(String language, boolean isPage, List<Example> rows) {
@@ -54,24 +57,33 @@ public final class OtherLanguageTraining {
             return with(SyntheticParagraph.of(rows.subList(Math.max(0, story[0] - margin), end)));
         }
 
-        private Text with(List<SyntheticParagraph> parts) {
+        /** {@return whether the text was saved by a scraper or an extractor, rather than rendered from a page} */
+        public boolean isScraped() {
+            return !rows.get(0).article().id().startsWith(NewsData.WEB_PAGE);
+        }
+
+        String site() {
+            return rows.get(0).site();
+        }
+
+        Text with(List<SyntheticParagraph> parts) {
             Example first = rows.get(0);
             return new Text(
                     language, false, SyntheticParagraph.rows(first.article().id(), parts, first.site()));
         }
     }
 
-    /** Reads the texts in other languages from a data folder, and extracts their features and those of {@code english}. */
+    /** Reads the texts in other languages from a data folder, and combines them with {@code english}. */
     public OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, long seed) throws IOException {
         this(folder, labels, english, Settings.defaults().with("seed", seed));
     }
 
     OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, Settings settings) throws IOException {
         this.settings = settings;
-        texts = read(folder, labels, settings);
-        training = new BlockTraining<>(settings, "other-languages");
+        data = OtherLanguageData.read(folder, labels, settings);
         random = new SplittableRandom(settings.seed());
         addOtherLanguages();
+        addSyntheticScrapes();
         addEnglishArticles(english);
         addEnglishPages(english);
         addSyntheticArticles(english);
@@ -79,12 +91,23 @@ public final class OtherLanguageTraining {
 
     private void addOtherLanguages() {
         double weight = settings.number("other-languages.text-weight");
-        for (Text text : texts) {
-            add(text, weight);
+        double scrapedWeight = settings.number("other-languages.scraped-weight");
+        for (Text text : data.texts()) {
+            add(text, text.isScraped() ? scrapedWeight : weight);
             if (text.isPage) {
                 add(text.around(1 + randomMargin()), weight);
                 add(text.around(0), settings.number("other-languages.story-only-weight"));
             }
+        }
+    }
+
+    private void addSyntheticScrapes() {
+        SyntheticScrapes synthetic = new SyntheticScrapes(data, settings);
+        for (Text text : synthetic.withWrittenLines(settings.integer("other-languages.written.article-count"))) {
+            training.add(new WeightedText(text, settings.number("other-languages.written.weight")));
+        }
+        for (Text text : synthetic.withLists(settings.integer("other-languages.list.article-count"))) {
+            training.add(new WeightedText(text, settings.number("other-languages.list.weight")));
         }
     }
 
@@ -122,42 +145,46 @@ public final class OtherLanguageTraining {
         return random.nextInt(settings.integer("other-languages.surrounding-lines"));
     }
 
-    private static List<Text> read(Path folder, LabelFiles labels, Settings settings) throws IOException {
-        RecentArticles recent = RecentArticles.read(folder, labels);
-        Set<String> testSites = recent.testSites();
-        List<Text> texts = new ArrayList<>();
-        articles(recent.otherLanguages()).forEach(rows -> texts.add(new Text(SCRAPED, false, rows)));
-        for (String name : NewsDataReader.WEB_PAGES) {
-            for (JsonNode page : LabelledPage.readLines(folder.resolve(name), List.of(), json -> json)) {
-                String language = page.path("language").asText();
-                String site = NewsData.domain(page.path("site").asText());
-                if (!language.equals(ENGLISH) && !testSites.contains(site)) {
-                    for (List<Example> rows : articles(WebPages.rows(page, site, settings))) {
-                        texts.add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
-                    }
-                }
-            }
-        }
-        return List.copyOf(texts);
-    }
-
     private static Collection<List<Example>> articles(List<Example> rows) {
         return Example.byArticle(rows).values();
     }
 
     /** {@return the labelled texts in other languages} */
     public List<Text> texts() {
-        return texts;
+        return data.texts();
     }
 
     /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
-        double offset = settings.number("other-languages.offset");
-        return training.fit(text -> text.language.equals(ENGLISH) || languages.test(text.language), Map.of(), offset);
+        WordingTraining.Scores wording = fitWording(languages);
+        BlockTraining<Text> trees = new BlockTraining<>(settings, "other-languages");
+        for (WeightedText next : training) {
+            if (next.text.language.equals(ENGLISH) || languages.test(next.text.language)) {
+                addRows(next.text, next.weight, wording.without(next.text.site()), trees);
+            }
+        }
+        return trees.fit(text -> true, data.manifest(), settings.number("other-languages.offset"), wording.all());
+    }
+
+    private WordingTraining.Scores fitWording(Predicate<String> languages) {
+        WordingTraining wording = new WordingTraining(settings);
+        // The menus of whole pages would teach that every short phrase is boilerplate, including sub-headings.
+        data.texts().stream()
+                .filter(text -> text.isScraped() && languages.test(text.language))
+                .forEach(text -> wording.addArticle(text.rows));
+        plainEnglish.forEach(text -> wording.addArticle(text.rows));
+        data.written().stream()
+                .filter(line -> languages.test(line.language()))
+                .forEach(line -> wording.addLine(line.text(), line.kind().spam));
+        data.sentences().forEach(sentence -> wording.addLine(sentence, false));
+        return wording.fit();
     }
 
     private void addEnglish(Text text, double weight) {
         int shift = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(25);
+        if (shift == 0 && text.isScraped()) {
+            plainEnglish.add(text);
+        }
         List<SyntheticParagraph> parts = text.rows.stream()
                 .map(row -> SyntheticParagraph.of(row).withText(scrambled(row.text(), shift)))
                 .toList();
@@ -178,14 +205,14 @@ public final class OtherLanguageTraining {
 
     /** Adds a text, and for some a copy in a narrow column, whose lines cannot be joined in every script. */
     private void add(Text text, double weight) {
-        addAsItIs(text, weight);
+        training.add(new WeightedText(text, weight));
         int interval = settings.integer("other-languages.wrapped-interval");
         if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(interval) == 0) {
             Pattern line = Pattern.compile("(?s).{1," + (30 + random.nextInt(50)) + "}(?: |$)|.{1,40}");
             List<SyntheticParagraph> lines = text.rows.stream()
                     .flatMap(row -> wrapped(SyntheticParagraph.of(row), line))
                     .toList();
-            addAsItIs(text.with(lines), weight * settings.number("other-languages.wrapped-scale"));
+            training.add(new WeightedText(text.with(lines), weight * settings.number("other-languages.wrapped-scale")));
         }
     }
 
@@ -198,9 +225,9 @@ public final class OtherLanguageTraining {
     }
 
     /** Weights lines by their length, and the story lines of a page up, so that they are not outvoted by its menus. */
-    private void addAsItIs(Text text, double weight) {
+    private void addRows(Text text, double weight, TextScores wording, BlockTraining<Text> trees) {
         Article article = text.rows.get(0).article();
-        MarkupRows rows = MarkupRows.ofText(article);
+        MarkupRows rows = MarkupRows.ofText(article, wording);
         int[] rowOf = MarkupRows.rowsOfLines(article);
         boolean[] story = new boolean[rows.size()];
         double[] weights = new double[rows.size()];
@@ -215,6 +242,6 @@ public final class OtherLanguageTraining {
                 weights[row] = (story[row] ? weight : scale) * (base + Math.min(max, rows.length(row)) / max);
             }
         }
-        training.add(text, text.rows.get(0).site(), rows, story, weights);
+        trees.add(text, text.site(), rows, story, weights);
     }
 }

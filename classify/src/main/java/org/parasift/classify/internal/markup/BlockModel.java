@@ -1,5 +1,6 @@
 package org.parasift.classify.internal.markup;
 
+import java.util.Optional;
 import java.util.Set;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.tree.Ensemble;
@@ -10,8 +11,14 @@ import org.parasift.classify.internal.tree.Ensemble;
  * @param first the first stage, over the columns of {@link BlockRows#of}
  * @param second the second stage, over the columns of {@link BlockRows#secondStage}
  * @param omittedRules the hand-set rules that are switched off
+ * @param wording the score behind {@link LineColumns}, if the trees have them
  */
-public record BlockModel(Ensemble first, Ensemble second, Set<FixedRule> omittedRules) {
+public record BlockModel(Ensemble first, Ensemble second, Set<FixedRule> omittedRules, Optional<WordingScore> wording) {
+    /** Extracts the first-stage rows of a page. */
+    public BlockRows rows(PageTree page) {
+        return wording.isPresent() ? BlockRows.of(page, wording.get()) : BlockRows.of(page, hasRoles());
+    }
+
     /** Returns whether the model has the columns and rules of format version 4. */
     public boolean hasRoles() {
         return first.columns().contains("role:note");

@@ -32,6 +32,13 @@ public final class BlockRows {
         return new BlockRows(tree, features, List.of(features.first()));
     }
 
+    /** Extracts the features of plain text, including {@link LineColumns}. */
+    public static BlockRows of(PageTree text, WordingScore wording) {
+        BlockFeatures features = of(text, true).features;
+        LineColumns.addTo(features, wording);
+        return new BlockRows(text, features, List.of(features.first()));
+    }
+
     /** Returns the rows of the selected blocks, without class names, ids and metadata unless {@code annotated}. */
     public BlockRows variant(IntPredicate keep, boolean annotated) {
         List<PageTree.Block> blocks = IntStream.range(0, size())

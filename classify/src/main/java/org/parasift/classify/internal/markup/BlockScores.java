@@ -31,7 +31,7 @@ public final class BlockScores {
 
     public BlockScores(BlockModel model, PageTree page) {
         this.model = model;
-        BlockRows own = BlockRows.of(page, model.hasRoles());
+        BlockRows own = model.rows(page);
         this.first = own.score(model.first());
         this.rows = own.secondStage(first);
         this.learned = first.clone();

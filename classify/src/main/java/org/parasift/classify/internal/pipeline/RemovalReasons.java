@@ -14,6 +14,8 @@ import org.parasift.classify.internal.segment.SegmentPrediction;
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
     private static final String OFF_TOPIC = "article is off-topic";
+    private static final String OUTSIDE = "outside the main text of the page";
+    private static final String WORDING = "wording typical of boilerplate";
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
@@ -35,10 +37,10 @@ public final class RemovalReasons {
             return scorer.template().reason();
         }
         if (prediction.scores().scorer().readsMarkup()) {
-            return ofBlock(prediction.explainOwnScore(verdict).reasons());
+            return ofBlock(prediction.explainOwnScore(verdict).reasons()).orElse(OUTSIDE);
         }
         if (verdict.basis() == Basis.LANGUAGE_NEUTRAL) {
-            return ofBlock(prediction.explain(verdict).reasons());
+            return ofLine(prediction.explain(verdict).reasons());
         }
         return prediction.isDecidedByTopic() ? OFF_TOPIC : ofParagraph(prediction.explain(verdict), dropLabel);
     }
@@ -65,12 +67,21 @@ public final class RemovalReasons {
         return specific.isEmpty() ? general : specific;
     }
 
+    /** Describes why the model for other languages dropped a line. */
+    private static String ofLine(List<Reason> reasons) {
+        double wording = reasons.stream()
+                .filter(reason -> reason.feature().startsWith("wording:"))
+                .mapToDouble(Reason::contribution)
+                .sum();
+        return ofBlock(reasons).orElse(wording > NOTABLE ? WORDING : OUTSIDE);
+    }
+
     /** Describes why the markup model dropped a block, by the group of features that contributes most. */
-    private static String ofBlock(List<Reason> reasons) {
+    private static Optional<String> ofBlock(List<Reason> reasons) {
         Map<String, Double> support = new LinkedHashMap<>();
         for (Reason reason : reasons) {
             if (reason.feature().equals("part:body-only")) {
-                return "headline, standfirst or caption";
+                return Optional.of("headline, standfirst or caption");
             }
             support.merge(markup(reason), reason.contribution(), Double::sum);
         }
@@ -78,8 +89,7 @@ public final class RemovalReasons {
         return support.entrySet().stream()
                 .filter(group -> group.getValue() > NOTABLE)
                 .max(Map.Entry.comparingByValue())
-                .map(Map.Entry::getKey)
-                .orElse("outside the main text of the page");
+                .map(Map.Entry::getKey);
     }
 
     private static String markup(Reason reason) {
@@ -135,7 +145,7 @@ public final class RemovalReasons {
         }
         return switch (feature.substring(0, feature.indexOf(':') + 1)) {
             case "language:" -> "English line in an article in another language";
-            case "word:", "chars:", "text:", "cues:" -> "wording typical of boilerplate";
+            case "word:", "chars:", "text:", "cues:" -> WORDING;
             case "shape:" -> "length or formatting typical of boilerplate";
             case "position:" -> "position typical of boilerplate";
             case "neighbours:", "runs:", "context:" -> "context typical of boilerplate";

@@ -1,0 +1,196 @@
+package org.parasift.train.news;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.Hashes;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.news.OtherLanguageTraining.Text;
+
+/** Reads the training texts in languages other than English. None is from a site that results are reported on. */
+final class OtherLanguageData {
+    /** Starts the manifest keys of the files' hashes. */
+    static final String HASH = "other-languages.sha256.";
+
+    /** The subfolder of the label folder. Label folders of versions before 0.4.0 do not have it. */
+    private static final String FOLDER = "languages";
+
+    private static final String SENTENCES = "languages/sib200-train.jsonl.xz";
+
+    private final Path data;
+    private final Settings settings;
+    private final Set<String> testSites = new HashSet<>();
+
+    /** The site and language of every article and page, by ID. The output of an extractor has only the ID. */
+    private final Map<String, Origin> origins = new HashMap<>();
+
+    private final List<Text> texts = new ArrayList<>();
+    private final List<WrittenLine> written = new ArrayList<>();
+    private final List<String> sentences = new ArrayList<>();
+
+    private final Map<String, String> hashes = new HashMap<>();
+
+    private record Origin(String site, String language) {}
+
+    private OtherLanguageData(Path data, Settings settings) {
+        this.data = data;
+        this.settings = settings;
+    }
+
+    static OtherLanguageData read(Path data, LabelFiles labels, Settings settings) throws IOException {
+        OtherLanguageData read = new OtherLanguageData(data, settings);
+        RecentArticles recent = RecentArticles.read(data, labels);
+        read.testSites.addAll(recent.testSites());
+        Optional<Path> folder =
+                labels.topicFolder().map(root -> root.resolve(FOLDER)).filter(Files::isDirectory);
+        if (folder.isPresent()) {
+            for (String site : Files.readAllLines(read.hashed(folder.get().resolve("test-sites.txt")))) {
+                read.testSites.add(NewsData.domain(site));
+            }
+        }
+        Map<String, String> bodies = read.readPages();
+        if (folder.isPresent()) {
+            read.readScrapedArticles(folder.get(), bodies);
+            read.written.addAll(WrittenLine.read(read.hashed(folder.get().resolve("written.txt"))));
+            read.readSentences();
+        }
+        read.addArticles(recent.otherLanguages());
+        return read;
+    }
+
+    /** Returns the labelled articles and pages. */
+    List<Text> texts() {
+        return List.copyOf(texts);
+    }
+
+    List<WrittenLine> written() {
+        return List.copyOf(written);
+    }
+
+    /** Returns ordinary sentences in many languages, so that no language as such looks like boilerplate. */
+    List<String> sentences() {
+        return List.copyOf(sentences);
+    }
+
+    /** Returns the entries of the model's manifest: the hashes of the files, except for those of {@link NewsData}. */
+    Map<String, String> manifest() {
+        Map<String, String> manifest = new TreeMap<>();
+        hashes.forEach((file, hash) -> manifest.put(HASH + file, hash));
+        return manifest;
+    }
+
+    /** Returns whether this class, unlike {@link NewsDataReader}, reads the training file with a path in the data manifest. */
+    static boolean isOwnFile(String path) {
+        return path.contains(FOLDER + "/") || path.contains("html/dev-");
+    }
+
+    /** Adds the web pages, and returns the main text of each by ID. */
+    private Map<String, String> readPages() throws IOException {
+        Map<String, String> bodies = new HashMap<>();
+        for (String name : NewsDataReader.WEB_PAGES) {
+            for (JsonNode page : LabelledPage.readLines(data.resolve(name), List.of(), json -> json)) {
+                String language = page.path("language").asText();
+                if (language.equals(OtherLanguageTraining.ENGLISH)) {
+                    continue;
+                }
+                origins.put(page.path("id").asText(), new Origin(site(page), language));
+                bodies.put(page.path("id").asText(), page.path("body").asText());
+                for (List<Example> rows : Example.byArticle(WebPages.rows(page, site(page), settings))
+                        .values()) {
+                    add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
+                }
+            }
+        }
+        return bodies;
+    }
+
+    private void readScrapedArticles(Path folder, Map<String, String> bodies) throws IOException {
+        readLabels(folder.resolve("text-multi.csv"), articles("languages/text-multi.jsonl.xz"));
+        readLabels(folder.resolve("text-news.csv"), articles(RecentArticles.FILE));
+        readLabels(folder.resolve("dev-trafilatura.csv"), articles("html/dev-trafilatura.jsonl.xz"));
+        readLabels(folder.resolve("dev-readability.csv"), articles("html/dev-readability.jsonl.xz"));
+        readLabels(folder.resolve("html-more.csv"), bodies);
+    }
+
+    /** Returns the texts of a file by ID, and records their origins. */
+    private Map<String, String> articles(String file) throws IOException {
+        Map<String, String> byId = new HashMap<>();
+        for (JsonNode article : records(file, "id")) {
+            String id = article.path("id").asText();
+            byId.put(id, article.path("text").asText());
+            origins.putIfAbsent(
+                    id, new Origin(site(article), article.path("language").asText()));
+        }
+        return byId;
+    }
+
+    private void readLabels(Path file, Map<String, String> sources) throws IOException {
+        Map<String, Article> articles = new HashMap<>();
+        List<Example> rows = new ArrayList<>();
+        for (LabelTable.Row row : LabelTable.read(hashed(file)).rows()) {
+            String text = sources.get(row.article());
+            if (text == null) {
+                throw new InputException(
+                        file.toString(), row.line(), "article " + row.article(), "an id in the data file of that name");
+            }
+            Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
+            rows.add(NewsData.example(file, row, article, origin(article).site()));
+        }
+        addArticles(rows);
+    }
+
+    private void addArticles(List<Example> rows) {
+        for (List<Example> article : Example.byArticle(rows).values()) {
+            add(new Text(origin(article.get(0).article()).language(), false, article));
+        }
+    }
+
+    private Origin origin(Article article) {
+        return origins.getOrDefault(article.id(), new Origin("", OtherLanguageTraining.SCRAPED));
+    }
+
+    private void add(Text text) {
+        if (!testSites.contains(text.site())) {
+            texts.add(text);
+        }
+    }
+
+    private void readSentences() throws IOException {
+        List<JsonNode> all = records(SENTENCES, "text");
+        int interval = settings.integer("other-languages.wording.sentence-interval");
+        for (int i = 0; i < all.size(); i += interval) {
+            sentences.add(all.get(i).path("text").asText());
+        }
+    }
+
+    private List<JsonNode> records(String file, String requiredField) throws IOException {
+        List<JsonNode> records = new ArrayList<>();
+        JsonLines.read(data.resolve(file), List.of(requiredField), hashes, (json, line) -> records.add(json));
+        return records;
+    }
+
+    private Path hashed(Path file) throws IOException {
+        hashes.put(String.valueOf(file.getFileName()), Hashes.sha256(Files.readAllBytes(file)));
+        return file;
+    }
+
+    private static String site(JsonNode record) {
+        return NewsData.domain(record.path("site").asText());
+    }
+}

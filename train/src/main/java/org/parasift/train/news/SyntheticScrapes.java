@@ -1,0 +1,146 @@
+package org.parasift.train.news;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.OtherLanguageTraining.Text;
+
+/**
+ * Generates training articles in other languages by adding written lines or a list to the story of a labelled one. Each
+ * language is used equally often, because the labelled boilerplate is mostly in a few.
+ */
+final class SyntheticScrapes {
+    private static final int MAX_HOST_LINES = 15;
+    private static final int MIN_HOST_LINES = 3;
+    private static final int REPEAT_INTERVAL = 8;
+
+    private final Settings settings;
+    private final SplittableRandom random;
+    private final Map<String, List<Text>> hosts = new TreeMap<>();
+    private final Map<Pool, List<WrittenLine>> written = new HashMap<>();
+
+    /** A story only gets lines of its own fold, which its wording score has not seen either. */
+    private record Pool(String language, int fold) {}
+
+    SyntheticScrapes(OtherLanguageData data, Settings settings) {
+        this.settings = settings;
+        this.random = new SplittableRandom(settings.seed());
+        for (Text text : data.texts()) {
+            if (!text.isPage() && story(text).size() >= MIN_HOST_LINES) {
+                hosts.computeIfAbsent(text.language(), key -> new ArrayList<>()).add(text);
+            }
+        }
+        for (WrittenLine line : data.written()) {
+            Pool pool = new Pool(line.language(), WordingTraining.fold(line.text(), settings));
+            written.computeIfAbsent(pool, key -> new ArrayList<>()).add(line);
+        }
+    }
+
+    /** Generates articles with written lines. */
+    List<Text> withWrittenLines(int perLanguage) {
+        List<Text> texts = new ArrayList<>();
+        hosts.forEach((language, own) -> {
+            for (int i = 0; i < perLanguage; i++) {
+                Text host = pick(own);
+                List<WrittenLine> lines = written.get(new Pool(language, WordingTraining.fold(host.site(), settings)));
+                if (lines != null) {
+                    texts.add(withWrittenLines(host, lines));
+                }
+            }
+        });
+        return texts;
+    }
+
+    private Text withWrittenLines(Text host, List<WrittenLine> lines) {
+        List<SyntheticParagraph> parts = beginning(host);
+        repeatFirstLine(parts);
+        List<SyntheticParagraph> top = new ArrayList<>();
+        List<SyntheticParagraph> end = new ArrayList<>();
+        for (int count = 1 + random.nextInt(5); count > 0; count--) {
+            WrittenLine line = pick(lines);
+            switch (place(line.kind())) {
+                case TOP -> top.add(line.paragraph());
+                case MIDDLE -> parts.add(1 + random.nextInt(parts.size() - 1), line.paragraph());
+                case END -> (line.kind().spam ? end : parts).add(line.paragraph());
+            }
+        }
+        parts.addAll(random.nextInt(2), top);
+        parts.addAll(end);
+        return host.with(parts);
+    }
+
+    /** Sometimes repeats the headline or lead near the top, as scrapers do when a page has it in several places. */
+    private void repeatFirstLine(List<SyntheticParagraph> parts) {
+        if (random.nextInt(REPEAT_INTERVAL) == 0) {
+            parts.add(
+                    1 + random.nextInt(2), SyntheticParagraph.spam(parts.get(0).text(), "repeat"));
+        }
+    }
+
+    private enum Place {
+        TOP,
+        MIDDLE,
+        END
+    }
+
+    private Place place(WrittenLine.Kind kind) {
+        return pick(
+                switch (kind) {
+                    case BYLINE -> List.of(Place.TOP, Place.END, Place.END);
+                    case FURNITURE, SHORT, CAPTION -> List.of(Place.TOP, Place.MIDDLE, Place.END);
+                    case PROMO -> List.of(Place.MIDDLE, Place.END, Place.END);
+                    case TEASER, ITEM -> List.of(Place.MIDDLE, Place.MIDDLE, Place.END);
+                    case HEADING -> List.of(Place.TOP, Place.MIDDLE, Place.MIDDLE, Place.MIDDLE);
+                });
+    }
+
+    /** Generates articles with a list or table, which often ends the story. The host's boilerplate may follow it. */
+    List<Text> withLists(int perLanguage) {
+        List<Text> texts = new ArrayList<>();
+        for (List<Text> own : hosts.values()) {
+            for (int i = 0; i < perLanguage; i++) {
+                Text host = pick(own);
+                List<SyntheticParagraph> parts = beginning(host);
+                String story =
+                        story(host).stream().map(SyntheticParagraph::text).collect(Collectors.joining(" "));
+                List<SyntheticParagraph> list = SyntheticLists.from(story, random).stream()
+                        .map(SyntheticParagraph::own)
+                        .toList();
+                parts.addAll(random.nextBoolean() ? parts.size() : 1 + random.nextInt(parts.size()), list);
+                parts.addAll(random.nextBoolean() ? footer(host) : List.of());
+                texts.add(host.with(parts));
+            }
+        }
+        return texts;
+    }
+
+    private List<SyntheticParagraph> beginning(Text host) {
+        List<SyntheticParagraph> story = story(host);
+        int length = MIN_HOST_LINES + random.nextInt(MAX_HOST_LINES - MIN_HOST_LINES);
+        return new ArrayList<>(story.subList(0, Math.min(story.size(), length)));
+    }
+
+    private static List<SyntheticParagraph> story(Text text) {
+        return SyntheticParagraph.of(text.rows()).stream()
+                .filter(part -> part.sure() && !part.spam())
+                .toList();
+    }
+
+    private static List<SyntheticParagraph> footer(Text text) {
+        List<SyntheticParagraph> parts = SyntheticParagraph.of(text.rows());
+        int start = parts.size();
+        while (start > 0 && parts.get(start - 1).spam()) {
+            start--;
+        }
+        return parts.subList(start, parts.size());
+    }
+
+    private <T> T pick(List<T> items) {
+        return items.get(random.nextInt(items.size()));
+    }
+}
