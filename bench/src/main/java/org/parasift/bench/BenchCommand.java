@@ -39,6 +39,7 @@ import picocli.CommandLine.ScopeType;
             PeersCommand.class,
             QualityCommand.class,
             RenderCommand.class,
+            ScrapedCommand.class,
             SparkCommand.class,
             TemplatesCommand.class,
             LanguageIdCommand.class,

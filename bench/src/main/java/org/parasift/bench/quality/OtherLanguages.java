@@ -44,8 +44,6 @@ final class OtherLanguages {
         pages.keySet().stream()
                 .sorted(Comparator.comparing(language -> -pages.getOrDefault(language, 0L)))
                 .forEach(language -> foldOf.put(language, foldOf.size() % FOLDS));
-        // The labelled articles are mostly in Hindi.
-        foldOf.put(OtherLanguageTraining.SCRAPED, foldOf.getOrDefault("hi", 0));
         List<ArticleCleaner> cleaners = CrossValidator.DEFAULT.map(
                 FOLDS, fold -> ArticleCleaner.of(ParagraphClassifier.of(english.withOtherLanguages(
                                 training.fit(language -> foldOf.getOrDefault(language, 0) != fold))))
@@ -61,8 +59,8 @@ final class OtherLanguages {
                 boolean few = pages.getOrDefault(text.language(), 0L) < MIN_PAGES;
                 add(byLanguage, few ? "others" : text.language(), cleaner, text);
             } else {
-                boolean scraped = text.language().equals(OtherLanguageTraining.SCRAPED);
-                String kind = scraped ? "scraped articles, model-labelled" : "paragraphs and headings of pages";
+                String kind =
+                        text.isScraped() ? "scraped articles, model-labelled" : "paragraphs and headings of pages";
                 add(byKind, kind, cleaner, text);
             }
         }

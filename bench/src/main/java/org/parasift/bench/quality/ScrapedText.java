@@ -1,0 +1,177 @@
+package org.parasift.bench.quality;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import org.parasift.bench.report.ScoreReport;
+import org.parasift.bench.report.Table;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.ParagraphClassifier;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.corpus.InputException;
+import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.eval.Prediction;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.NewsData;
+
+/** Scores cleaners on scraped articles in other languages, from sites that the built-in model was not trained on. */
+public final class ScrapedText {
+    /** The texts of both sets, in the data folder. */
+    public static final String ARTICLES = "languages/sites-dev.jsonl.xz";
+
+    /** The labels of the development set, in the data folder. */
+    public static final String DEVELOPMENT_LABELS = "languages/sites-dev-labels.csv";
+
+    private static final long SEED = 1;
+
+    private final SortedMap<String, String> hashes = new TreeMap<>();
+    private final Map<String, JsonNode> records = new HashMap<>();
+    private final List<Example> development;
+    private final List<Example> test;
+
+    /** Reads the development set from a data folder, and the test set from a label file for other articles in it. */
+    public ScrapedText(Path data, Path testLabels) throws IOException {
+        JsonLines.read(
+                data.resolve(ARTICLES),
+                List.of("id", "site", "language", "text"),
+                hashes,
+                (json, line) -> records.put(json.path("id").asText(), json));
+        development = read(data.resolve(DEVELOPMENT_LABELS));
+        test = read(testLabels);
+    }
+
+    private List<Example> read(Path file) throws IOException {
+        LabelTable table = LabelTable.read(file);
+        hashes.put(String.valueOf(file.getFileName()), table.hash());
+        Map<String, Article> articles = new HashMap<>();
+        List<Example> rows = new ArrayList<>();
+        for (LabelTable.Row row : table.rows()) {
+            if (!records.containsKey(row.article())) {
+                throw new InputException(
+                        file.toString(), row.line(), "article " + row.article(), "an id in " + ARTICLES);
+            }
+            Article article =
+                    articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, field(id, "text")));
+            String site = field(row.article(), "site");
+            rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
+        }
+        return rows;
+    }
+
+    private String field(String article, String name) {
+        JsonNode record = records.get(article);
+        return record == null ? "" : record.path(name).asText();
+    }
+
+    /**
+     * Cleans each article on its own, as {@code clean --any-topic} does.
+     *
+     * @param cleaners the cleaners by name, starting with the built-in one; the others appear only in the first table
+     */
+    public ScoreReport report(Map<String, ArticleCleaner> cleaners) {
+        ArticleCleaner first = cleaners.values().iterator().next().anySubject();
+        List<Prediction> predictions = BlindTest.removals(first, test);
+        List<Table> tables = List.of(overall(cleaners), byLanguage(predictions), thresholds(first));
+        SpamScores scores = SpamScores.of(predictions, SEED);
+        return new ScoreReport("scraped", "Scraped text in other languages", tables, hashes, describe(test))
+                .withFinding(
+                        "On scraped articles in other languages, spam F1 is %.3f and %.1f%% of the story lines are kept.",
+                        scores.f1().value(), 100 * scores.kept().value());
+    }
+
+    private Table overall(Map<String, ArticleCleaner> cleaners) {
+        List<List<Object>> rows = new ArrayList<>();
+        cleaners.forEach((name, cleaner) -> {
+            List<Prediction> predictions = BlindTest.removals(cleaner.anySubject(), test);
+            SpamScores scores = SpamScores.of(predictions, SEED);
+            rows.add(List.of(name, scores.f1(), scores.recall(), scores.kept()));
+        });
+        SpamScores.ofRules(test.stream().filter(Example::counts).toList(), SEED)
+                .forEach((rule, scores) -> rows.add(List.of(rule, scores.f1(), scores.recall(), scores.kept())));
+        String text = describe(test) + ", model-labelled. The model was not trained on these sites, and these articles"
+                + " informed no setting. The development set has other articles from the same sites. Intervals are 95%"
+                + " intervals by article.";
+        return new Table("Test set", text, "Classifier | Spam F1 | Spam lines removed | Story lines kept", rows)
+                .withChart("Spam F1, higher is better", "Spam F1", "Classifier");
+    }
+
+    private Table byLanguage(List<Prediction> predictions) {
+        List<List<Object>> rows = new ArrayList<>();
+        groups(predictions, row -> field(row.article().id(), "language")).forEach((language, own) -> {
+            List<Prediction> spam = withLabel(own, NewsData.SPAM);
+            List<Prediction> story = withLabel(own, NewsData.ON_TOPIC);
+            rows.add(List.of(
+                    Locale.forLanguageTag(language).getDisplayLanguage(Locale.ENGLISH),
+                    groups(own, Example::site).size(),
+                    spam.size(),
+                    spam.size() - errors(spam),
+                    story.size(),
+                    errors(story)));
+        });
+        return new Table(
+                "Test set by language",
+                "Most languages have too few sites and spam lines for a rate, so these are counts.",
+                "Language | Sites | Spam lines | Removed | Story lines | Lost",
+                rows);
+    }
+
+    private Table thresholds(ArticleCleaner cleaner) {
+        double usual = ParagraphClassifier.builtIn().model().policy().drop();
+        List<List<Object>> rows = new ArrayList<>();
+        for (double threshold :
+                DoubleStream.of(0.5, 0.6, 0.7, usual, 0.9).sorted().toArray()) {
+            List<Prediction> predictions = BlindTest.removals(cleaner.dropThreshold(threshold), development);
+            rows.add(List.of(
+                    String.format(Locale.ROOT, threshold == usual ? "%.2f (default)" : "%.2f", threshold),
+                    meanRecallOfSites(withLabel(predictions, NewsData.SPAM)),
+                    meanRecallOfSites(withLabel(predictions, NewsData.ON_TOPIC)),
+                    SpamScores.of(predictions, SEED).f1()));
+        }
+        return new Table(
+                "Drop threshold on the development set",
+                describe(development) + ". The model's settings were chosen on this set, so the figures are"
+                        + " optimistically biased. The fractions are averaged by site, because a few sites have most of"
+                        + " the spam.",
+                "Threshold | Spam lines removed | Story lines kept | Spam F1",
+                rows);
+    }
+
+    private static double meanRecallOfSites(List<Prediction> ofOneLabel) {
+        Collection<List<Prediction>> sites = groups(ofOneLabel, Example::site).values();
+        return sites.stream()
+                .mapToDouble(site -> 1 - errors(site) / (double) site.size())
+                .average()
+                .orElse(1);
+    }
+
+    private static SortedMap<String, List<Prediction>> groups(List<Prediction> rows, Function<Example, String> key) {
+        return rows.stream()
+                .collect(Collectors.groupingBy(row -> key.apply(row.example()), TreeMap::new, Collectors.toList()));
+    }
+
+    private static List<Prediction> withLabel(List<Prediction> rows, String label) {
+        return rows.stream().filter(row -> row.example().label().equals(label)).toList();
+    }
+
+    private static long errors(List<Prediction> rows) {
+        return rows.stream().filter(Prediction::isWrong).count();
+    }
+
+    private static String describe(List<Example> rows) {
+        long sites = rows.stream().map(Example::site).distinct().count();
+        return Example.byArticle(rows).size() + " articles from " + sites + " sites";
+    }
+}
