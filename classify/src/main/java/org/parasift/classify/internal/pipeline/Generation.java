@@ -18,6 +18,7 @@ import org.parasift.classify.internal.pass.LanguagePass;
 import org.parasift.classify.internal.pass.LayoutSegmentation;
 import org.parasift.classify.internal.pass.LineSegmentation;
 import org.parasift.classify.internal.pass.LongParagraphPass;
+import org.parasift.classify.internal.pass.RepeatPass;
 import org.parasift.classify.internal.pass.ScoringPass;
 import org.parasift.classify.internal.pass.StorySentencePass;
 import org.parasift.classify.internal.pass.TemplatePass;
@@ -138,9 +139,14 @@ public enum Generation {
         if (model.uses(FixedRule.LONG_PARAGRAPH)) {
             passes.add(new LongParagraphPass(scorer, hasLayout()));
         }
-        // This pass comes last because the others assume that the text model has scored the whole article.
-        if (model.languageNeutral().isPresent() && model.language().orElseThrow() instanceof LearnedDetector learned) {
-            passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
+        // Models with a learned identifier, of format version 5, have two more passes. These come last because the
+        // others assume that the text model has scored the whole article.
+        if (model.language().orElseThrow() instanceof LearnedDetector learned) {
+            boolean cleansOtherLanguages = model.languageNeutral().isPresent();
+            if (cleansOtherLanguages) {
+                passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
+            }
+            passes.add(new RepeatPass(scorer, cleansOtherLanguages));
         }
         return List.copyOf(passes);
     }

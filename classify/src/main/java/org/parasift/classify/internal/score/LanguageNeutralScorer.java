@@ -6,7 +6,8 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.markup.BlockScores;
 
 /**
- * Scores the lines of a text in any language by their shape, position and repetitions.
+ * Scores the lines of a text in any language by their shape, position and repetitions, and from format version 5 by
+ * their wording.
  *
  * @param lines the results of the language-neutral model
  * @param outputLayer an uncalibrated layer with the labels of the text model

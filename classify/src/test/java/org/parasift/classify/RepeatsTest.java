@@ -1,0 +1,47 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RepeatsTest {
+    private static final String ENGLISH = """
+            Peru and Ecuador reopened the border bridge at Huaquillas on Monday, eleven days after soldiers closed it.
+            Peru accuses Ecuador of tolerating the gangs that smuggle fuel across the river, which Quito denies.
+            """;
+
+    private static final String SPANISH = """
+            Perú y Ecuador reabrieron el lunes el puente de Huaquillas, cerrado desde hacía once días.
+            Lima acusa a Quito de tolerar el contrabando de combustible en la frontera.
+            """;
+
+    private static final String JAPANESE = """
+            ペルーとエクアドルは月曜日、11日間閉鎖されていた国境の橋を再開した。
+            ペルーは燃料の密輸を放置しているとしてエクアドルを非難している。
+            """;
+
+    private final ArticleCleaner cleaner = ArticleCleaner.builtIn().anySubject();
+
+    @ParameterizedTest
+    @ValueSource(strings = {ENGLISH, SPANISH, JAPANESE})
+    void removesTheSecondCopyOfAShortBody(String body) {
+        CleanedArticle cleaned = cleaner.clean(body + body);
+        assertThat(cleaned.text()).isEqualTo(body);
+        assertThat(cleaned.removed()).extracting(RemovedSpan::reason).containsOnly("repeats earlier text");
+    }
+
+    @Test
+    void keepsTheSameAnswerToAnotherQuestion() {
+        String answer = "I am not going to comment on the talks while they are still going on in Lima.\n";
+        String interview = ENGLISH + "Will Ecuador withdraw its soldiers from the river?\n" + answer
+                + "Has Peru offered to share the cost of the patrols?\n" + answer;
+        assertThat(cleaner.clean(interview).text()).isEqualTo(interview);
+    }
+
+    @Test
+    void leavesOtherLanguagesWholeOnRequest() {
+        assertThat(cleaner.keepOtherLanguages().clean(SPANISH + SPANISH).text()).isEqualTo(SPANISH + SPANISH);
+    }
+}
