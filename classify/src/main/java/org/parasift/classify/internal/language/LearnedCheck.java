@@ -15,14 +15,14 @@ public final class LearnedCheck implements EnglishCheck {
     /** An English score below this rules English out. */
     private static final double NOT_ENGLISH = -0.6;
 
+    /** A text without known words scores about -1 in the word model. A lower score shows words of other languages. */
+    private static final double FOREIGN_WORDS = -1.1;
+
     /** The English score that a few words need to be certain. They are often names, or words of several languages. */
     private static final double CERTAINLY_ENGLISH = 0.3;
 
     /** A sample with fewer Latin letters may be a name or a loanword. */
     private static final int MIN_OTHER_LETTERS = 40;
-
-    /** A sample with this many lower-case words is prose rather than a list of names. */
-    private static final int PROSE_WORDS = 4;
 
     /** Prose with this many letters is in another language if it is not English, even if no classifier accepts it. */
     private static final int LONG_PROSE_LETTERS = 80;
@@ -115,7 +115,12 @@ public final class LearnedCheck implements EnglishCheck {
             mix.unclear += letters.latin;
             return false;
         }
-        if (isEnglish(text, from, to)) {
+        double byWords = openAndScoreWords(text, from, to);
+        if (byWords < FOREIGN_WORDS && isLongProse()) {
+            mix.other += letters.latin;
+            return false;
+        }
+        if (isEnglish(byWords)) {
             mix.english += letters.latin;
             return true;
         }
@@ -127,8 +132,8 @@ public final class LearnedCheck implements EnglishCheck {
         return false;
     }
 
-    private boolean isEnglish(char[] text, int from, int to) {
-        if (openAndScoreWords(text, from, to) >= ENGLISH) {
+    private boolean isEnglish(double byWords) {
+        if (byWords >= ENGLISH) {
             return true;
         }
         scoreOpenSample();
@@ -154,10 +159,14 @@ public final class LearnedCheck implements EnglishCheck {
         if (letters.latin < MIN_OTHER_LETTERS || scores[english] > NOT_ENGLISH) {
             return false;
         }
-        if (letters.lowerCaseWords < PROSE_WORDS) {
+        if (!letters.formLatinProse()) {
             return bestOtherScore() > 0;
         }
-        return letters.latin >= LONG_PROSE_LETTERS || bestOtherScore() > OTHER_IN_PROSE;
+        return isLongProse() || bestOtherScore() > OTHER_IN_PROSE;
+    }
+
+    private boolean isLongProse() {
+        return letters.latin >= LONG_PROSE_LETTERS && letters.formLatinProse();
     }
 
     private double bestOtherScore() {

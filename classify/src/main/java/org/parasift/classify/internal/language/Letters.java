@@ -4,13 +4,14 @@ package org.parasift.classify.internal.language;
 public final class Letters {
     private static final int DENSE_WEIGHT = 3;
 
+    /** A text with this many lower-case words is prose rather than a list of names. */
+    private static final int PROSE_WORDS = 4;
+
     int latin;
     int nonLatin;
 
     /** The words that start with a lower-case Latin letter. Lists of names have none. */
-    int lowerCaseWords;
-
-    Letters() {}
+    private int lowerCaseWords;
 
     /** Returns the length of a text, with Hangul, kana and ideographs counted as several characters each. */
     public static int weightedLength(char[] text, int from, int to) {
@@ -22,7 +23,7 @@ public final class Letters {
     }
 
     /** Replaces the counts with those of a text. */
-    void count(char[] text, int from, int to) {
+    public void count(char[] text, int from, int to) {
         latin = 0;
         nonLatin = 0;
         lowerCaseWords = 0;
@@ -52,8 +53,13 @@ public final class Letters {
     }
 
     /** Returns whether the other scripts outweigh the Latin one. */
-    boolean areMostlyNonLatin() {
+    public boolean areMostlyNonLatin() {
         return nonLatin > latin;
+    }
+
+    /** Returns whether the text has running words in the Latin script, rather than only names and titles. */
+    public boolean formLatinProse() {
+        return lowerCaseWords >= PROSE_WORDS;
     }
 
     int total() {

@@ -27,6 +27,7 @@ public final class ForeignParagraphPass implements Pass {
     private final EnglishCheck check;
     private final boolean overridesTopic;
     private final SegmentScores evenOdds;
+    private final Letters letters = new Letters();
 
     /** Creates the pass. Unless {@code overridesTopic}, a quotation is dropped along with its off-topic article. */
     public ForeignParagraphPass(TextModelScorer textScorer, LanguageDetector language, boolean overridesTopic) {
@@ -62,6 +63,9 @@ public final class ForeignParagraphPass implements Pass {
 
     /** Tests whether a third of the prose is in another language, in which case the English topic score is unreliable. */
     private boolean isLargelyForeign(SegmentTable table) {
+        if (table.otherLanguageFraction() == 0) {
+            return false; // reading every segment would slow English articles by 6%
+        }
         if (3 * table.otherLanguageFraction() >= 1) {
             return true;
         }
@@ -80,9 +84,14 @@ public final class ForeignParagraphPass implements Pass {
     }
 
     private boolean isForeign(Segment segment) {
-        return isLong(segment)
-                && check.measure(text.page().chars(), segment.start, segment.end)
-                        .isOther();
+        if (!isLong(segment)) {
+            return false;
+        }
+        char[] chars = text.page().chars();
+        letters.count(chars, segment.start, segment.end);
+        // Bylines and menus, which are most of the long spam, need no closer look.
+        return (letters.areMostlyNonLatin() || letters.formLatinProse())
+                && check.measure(chars, segment.start, segment.end).isOther();
     }
 
     private boolean isProbablyForeign(Segment segment) {
