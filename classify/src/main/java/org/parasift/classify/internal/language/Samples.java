@@ -23,7 +23,7 @@ public final class Samples {
 
     /** Replaces the samples with those of a text. */
     public void select(char[] text, int from, int to) {
-        long length = to - from;
+        long length = (long) to - from;
         count = (int) Math.max(1, Math.min(MAX_COUNT, (length + LENGTH / 2) / LENGTH));
         for (int i = 0; i < count; i++) {
             int start = from + (int) (length * i / count);

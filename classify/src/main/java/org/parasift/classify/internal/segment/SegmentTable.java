@@ -20,7 +20,6 @@ public final class SegmentTable {
     private static final int REUSED_ROWS = 4096;
 
     private static final int[] NO_LINES = {};
-    private static final Supplier<String> UNKNOWN_LANGUAGE = () -> LanguageDetector.UNKNOWN;
 
     private final TextModelScorer textScorer;
     private final int labels;
@@ -34,7 +33,7 @@ public final class SegmentTable {
     private @Nullable Article source;
     private boolean otherLanguage;
     private double otherLanguageFraction;
-    private Supplier<String> language = UNKNOWN_LANGUAGE;
+    private @Nullable Supplier<String> language;
     private boolean garbled;
     private boolean scored;
     private boolean allStory;
@@ -71,7 +70,7 @@ public final class SegmentTable {
         lines = 0;
         otherLanguage = false;
         otherLanguageFraction = 0;
-        language = UNKNOWN_LANGUAGE;
+        language = null;
         garbled = false;
         scored = false;
         allStory = false;
@@ -187,7 +186,7 @@ public final class SegmentTable {
 
     /** Returns the code of the article's language, or {@link LanguageDetector#UNKNOWN}. */
     public String language() {
-        return language.get();
+        return language == null ? LanguageDetector.UNKNOWN : language.get();
     }
 
     /** Fills the scores of all segments. */
