@@ -71,6 +71,8 @@ class OtherLanguagesTest {
             strings = {
                 "%d. Provinz %s\nLastwagen: 1%1$d Fahrzeuge\nBusse: %1$d Fahrzeuge\n",
                 "%2$s: 4%1$d,5 %%\n",
+                "%2$s 3%1$d\n",
+                "%2$s\n2%1$d\n",
                 "- %2$s | %1$d | 20%1$d\n"
             })
     void keepsAListAtTheEndOfAStory(String rowFormat) {

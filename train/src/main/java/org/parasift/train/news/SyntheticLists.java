@@ -15,17 +15,19 @@ final class SyntheticLists {
 
     private static final Pattern UNSPACED = Pattern.compile("[\\u3040-\\u9fff].*");
     private static final List<String> SEPARATORS =
-            List.of(": ", ": ", ": ", " - ", " – ", " ", " | ", " = ", "：", ", ");
-    private static final List<String> BULLETS = List.of("", "", "", "- ", "• ", "– ", "%d. ", "%d. ", "%d) ", "(%d) ");
+            List.of(": ", ": ", ": ", " - ", " – ", " ", " ", " ", " | ", " = ", "：", ", ");
+    private static final List<String> BULLETS = List.of("", "", "", "", "", "- ", "• ", "– ", "%d. ", "%d. ", "%d) ", "(%d) ");
     private static final List<String> ENDINGS = List.of("", "", "", "", "", ".", ";");
     private static final int MIN_WORDS = 20;
 
     private final List<String> words;
     private final SplittableRandom random;
+    private final int nameWords;
 
     private SyntheticLists(List<String> words, SplittableRandom random) {
         this.words = words;
         this.random = random;
+        this.nameWords = 1 + random.nextInt(3);
     }
 
     /** Returns the lines of a list, usually after an introduction; none if the story has too few words. */
@@ -37,20 +39,46 @@ final class SyntheticLists {
 
     private List<String> list() {
         List<String> lines = new ArrayList<>();
-        if (random.nextInt(4) > 0) {
-            lines.add(phrase(4 + random.nextInt(10)) + pick(List.of(":", ":", ":", ".")));
+        int kind = random.nextInt(8);
+        // Without figures or an introduction, a list could not be told from a menu.
+        if (kind < 2 || random.nextInt(4) > 0) {
+            lines.add(phrase(2 + random.nextInt(10)) + pick(List.of(":", ":", ":", ".")));
         }
-        int kind = random.nextInt(5);
-        if (kind < 2) {
-            addGroups(lines);
-        } else {
-            IntFunction<String> row = kind == 2 && !lines.isEmpty() ? phraseRow() : figureRow(List.of());
-            int count = 3 + random.nextInt(random.nextBoolean() ? 6 : 30);
-            for (int i = 0; i < count; i++) {
-                lines.add(row.apply(i));
-            }
+        switch (kind) {
+            case 0, 1 -> addRows(phraseRow(), lines);
+            case 2, 3 -> addGroups(lines);
+            case 4, 5 -> addCells(lines);
+            default -> addRows(figureRow(List.of()), lines);
         }
         return lines;
+    }
+
+    private void addRows(IntFunction<String> row, List<String> lines) {
+        int count = rowCount();
+        for (int i = 0; i < count; i++) {
+            lines.add(row.apply(i));
+        }
+    }
+
+    private int rowCount() {
+        return 3 + random.nextInt(random.nextBoolean() ? 5 : 20);
+    }
+
+    /** Adds a table with each cell on a line of its own. */
+    private void addCells(List<String> lines) {
+        List<String> units = new ArrayList<>();
+        for (int count = 1 + random.nextInt(3); count > 0; count--) {
+            units.add(pick(List.of("", "", "%", ",5")));
+        }
+        if (random.nextBoolean()) {
+            lines.add(name());
+            units.forEach(unit -> lines.add(name()));
+        }
+        int digits = 1 + random.nextInt(5);
+        for (int count = rowCount(); count > 0; count--) {
+            lines.add(name());
+            units.forEach(unit -> lines.add(number(digits) + unit));
+        }
     }
 
     /** Adds headings that each have the same few figures under them. */
@@ -74,7 +102,7 @@ final class SyntheticLists {
     private IntFunction<String> figureRow(List<String> labels) {
         String bullet = pick(BULLETS);
         String separator = pick(SEPARATORS);
-        String unit = pick(List.of("", "%", " " + phrase(1), " " + phrase(1)));
+        String unit = pick(List.of("", "", "%", " " + phrase(1), " " + phrase(1)));
         String ending = pick(ENDINGS);
         int digits = 1 + random.nextInt(6);
         String extra = pick(List.of("", "", "", " (#%)", " (# " + phrase(1) + ")", separator + "#"));
@@ -104,10 +132,10 @@ final class SyntheticLists {
         return thousands > 0 ? number.substring(0, thousands) + "." + number.substring(thousands) : number;
     }
 
-    /** Returns one to three capitalized words. */
+    /** Returns capitalized words, up to the maximum of this list. */
     private String name() {
         List<String> parts = new ArrayList<>();
-        for (int count = 1 + random.nextInt(3); count > 0; count--) {
+        for (int count = 1 + random.nextInt(nameWords); count > 0; count--) {
             String word = pick(words);
             parts.add(Character.toUpperCase(word.charAt(0)) + word.substring(1));
         }

@@ -111,7 +111,7 @@ final class SyntheticScrapes {
                 List<SyntheticParagraph> list = SyntheticLists.from(story, random).stream()
                         .map(SyntheticParagraph::own)
                         .toList();
-                parts.addAll(random.nextBoolean() ? parts.size() : 1 + random.nextInt(parts.size()), list);
+                parts.addAll(random.nextInt(3) > 0 ? parts.size() : 1 + random.nextInt(parts.size()), list);
                 parts.addAll(random.nextBoolean() ? footer(host) : List.of());
                 texts.add(host.with(parts));
             }

@@ -24,12 +24,17 @@ final class LineColumns {
     private final int n;
     private final double[] wording;
 
+    /** The {@linkplain #pattern pattern} of each row, and a distinct number for every other line. */
+    private final int[] patterns;
+
     private LineColumns(BlockFeatures page, WordingScore score) {
         this.page = page;
         this.columns = page.first();
         this.n = page.count();
         this.wording = new double[n];
         Arrays.setAll(wording, i -> score.of(text(i)));
+        this.patterns = new int[n];
+        Arrays.setAll(patterns, i -> isRow(i) ? pattern(text(i)) : i);
     }
 
     /** Adds the columns to the first stage of a page. */
@@ -51,14 +56,8 @@ final class LineColumns {
     }
 
     private void addSimilarLines() {
-        int[] patterns = new int[n];
         int[] openings = new int[n];
-        for (int i = 0; i < n; i++) {
-            boolean isRow = isRow(i);
-            patterns[i] = isRow ? pattern(text(i)) : i;
-            openings[i] =
-                    isRow ? text(i).substring(0, Math.min(3, text(i).length())).hashCode() : i;
-        }
+        Arrays.setAll(openings, i -> isRow(i) ? text(i).substring(0, Math.min(3, text(i).length())).hashCode() : i);
         columns.add("list:same-pattern", countNearby(patterns));
         columns.add("list:same-opening", countNearby(openings));
     }
@@ -110,6 +109,9 @@ final class LineColumns {
         Sums withDigits = new Sums(n, i -> page.text.signs[0][i] > 0 ? 1 : 0);
         columns.add("list:rows", i -> isRow(i) ? end[i] - start[i] : 0);
         columns.add("list:rows-with-digits", i -> withDigits.of(start[i], end[i]) / (end[i] - start[i]));
+        IntToDoubleFunction samePattern = countNearby(patterns);
+        Sums regular = new Sums(n, i -> Math.min(1, samePattern.applyAsDouble(i)));
+        columns.add("list:regular-rows", i -> regular.of(start[i], end[i]) / (end[i] - start[i]));
         columns.add("list:lines-after", i -> n - end[i]);
         columns.add("list:introduction-ending", i -> start[i] == 0 ? -1 : PlaceColumns.ending(text(start[i] - 1)));
         columns.add("wording:list", i -> wordings.of(start[i], end[i]) / (end[i] - start[i]));
@@ -119,10 +121,7 @@ final class LineColumns {
     /** Returns whether a line could be a row of a list, rather than prose or the introduction of a list. */
     private boolean isRow(int line) {
         boolean introduces = text(line).endsWith(":") || text(line).endsWith("：");
-        if (introduces) {
-            return page.size(line) < SHORT / 2f;
-        }
-        return page.size(line) < (page.text.sentence[line] ? SHORT : 2 * BlockFeatures.PROSE);
+        return !introduces && page.size(line) < (page.text.sentence[line] ? SHORT : 2 * BlockFeatures.PROSE);
     }
 
     private String text(int line) {
