@@ -114,6 +114,20 @@ class TemplateLearnerTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Both sides deny targeting civilians.", "The front has barely moved in a year."})
+    void aShortBackgroundSentenceStaysEvenIfItEndsNearlyEveryArticle(String line) throws IOException {
+        assertThat(dropped(with(Briefs.stories(30, "Ukrain|Russia"), 29, 3, i -> line)))
+                .isEmpty();
+    }
+
+    @Test
+    void aShortFooterInTheSamePlaceIsRemoved() throws IOException {
+        String footer = "Our war coverage is free to all thanks to our members.";
+        assertThat(dropped(with(Briefs.stories(30, "Ukrain|Russia"), 29, 3, i -> footer)))
+                .containsExactly(footer);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"What this means", "Will it work?", "Why now", "Yes.", "I don't think so."})
     void subHeadingsAndShortAnswersStay(String line) throws IOException {
         assertThat(dropped(with(Briefs.stories(30, "."), 15, 2, i -> line))).isEmpty();

@@ -96,7 +96,7 @@ class LearnTemplatesTest {
     @Test
     void aFolderThatIsCleanedInPlaceIsResumedWithoutTemplatesToo() throws IOException {
         Path here = fill("here");
-        String command = "clean @/articles --threads 1 --drop newsroom --out-dir @/articles";
+        String command = "clean @/articles --threads 1 --drop editors --out-dir @/articles";
         interruptAtTheFirstFailure(words(command, here));
         assertThat(footers(contents(here).toString())).isEqualTo(2);
         Run.in(root, "", (Object[]) words(command + " --resume", here));

@@ -7,7 +7,7 @@ import org.parasift.train.io.JsonObject;
 
 /** Synthetic articles that share nothing but a footer, which reads like news. */
 final class SiteSamples {
-    static final String FOOTER = "The government and the opposition have both praised the work of this newsroom.";
+    static final String FOOTER = "The government said on Monday that the views expressed by our editors are their own.";
 
     static final int ARTICLES = 12;
 

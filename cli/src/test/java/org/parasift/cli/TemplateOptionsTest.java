@@ -62,11 +62,12 @@ class TemplateOptionsTest {
 
     @Test
     void singleLinesAreMatchedByTemplatesForEverySite() throws IOException {
-        Files.writeString(templates, SiteSamples.templates("", "drop"));
-        assertThat(Run.in(root, FOOTER, "classify", "-", "--from=lines", "--to=labels")
+        String line = "The government and the opposition have both praised the work of this newsroom.";
+        Files.writeString(templates, "line,decision\n" + line + ",drop\n");
+        assertThat(Run.in(root, line, "classify", "-", "--from=lines", "--to=labels")
                         .out())
                 .isEqualTo("on-topic\n");
-        assertThat(Run.in(root, FOOTER, "classify", "-", "--from=lines", "--to=labels", "--templates", templates)
+        assertThat(Run.in(root, line, "classify", "-", "--from=lines", "--to=labels", "--templates", templates)
                         .out())
                 .isEqualTo("spam\n");
     }

@@ -2,7 +2,6 @@ package org.parasift.bench.internal.templates;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,9 +79,7 @@ public final class SiteCorpora {
     }
 
     WrittenLines written() throws IOException {
-        Path file = labels.resolve("written.txt");
-        hashes.put(file.getFileName().toString(), Hashes.sha256(Files.readAllBytes(file)));
-        return WrittenLines.read(file);
+        return WrittenLines.read(labels.resolve(".."), hashes);
     }
 
     /** Returns English sites that neither the built-in model nor the template model was trained on. */

@@ -22,6 +22,12 @@ import org.parasift.text.Article;
 
 /** Collects the evidence on the labelled lines of a site, as template learning sees it. Owned by one thread. */
 final class TrainingRows {
+    /** The number of cross-validation folds. */
+    static final int FOLDS = 5;
+
+    /** A site with more lines counts only as the square root of their number. */
+    private static final double LINES_PER_SITE = 12;
+
     /** Bounds the articles that are classified for one recurring line. */
     private static final int MAX_OCCURRENCES = 4;
 
@@ -37,7 +43,11 @@ final class TrainingRows {
      * @param kind see {@link Sample#kind}
      * @param scores the spam probabilities of some of its occurrences
      */
-    record Row(String site, String kind, Candidate candidate, boolean spam, List<Double> scores) {}
+    record Row(String site, String kind, Candidate candidate, boolean spam, List<Double> scores) {
+        int fold() {
+            return Math.floorMod(site.hashCode(), FOLDS);
+        }
+    }
 
     private TrainingRows(ParagraphClassifier classifier) {
         this.classifier = classifier.anyTopic();
@@ -53,9 +63,14 @@ final class TrainingRows {
                 .toList();
     }
 
+    /** Returns the factor for the weight of each line of a site that has so many. */
+    static double siteFactor(int lines) {
+        return Math.min(1, Math.sqrt(LINES_PER_SITE / lines));
+    }
+
     private List<Row> of(Site site, Site unrelated, WrittenLines written, long seed) {
         List<Row> rows = new ArrayList<>();
-        for (Sample sample : new TrainingSamples(this::classify, written, seed).of(site, unrelated)) {
+        for (Sample sample : new TrainingSamples(site, unrelated, this::classify, written, seed).all()) {
             List<Candidate> candidates = candidates(sample);
             Map<Long, List<Double>> scores = new HashMap<>();
             candidates.stream()

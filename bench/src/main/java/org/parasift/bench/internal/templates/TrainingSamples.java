@@ -27,8 +27,11 @@ final class TrainingSamples {
     /** The {@link Sample#kind} of a site's own articles. */
     static final String REAL = "real";
 
-    /** The kind of a corpus with {@link WrittenLines}. */
-    static final String WRITTEN = "written";
+    /** Starts the kinds of the corpora with {@link WrittenLines}. */
+    static final String WRITTEN = "written ";
+
+    /** The kind of a corpus in which sentences of an unrelated site stand in for teasers. */
+    static final String TEASER = "teaser";
 
     private static final String TRANSLITERATED = ", transliterated";
     private static final List<Integer> SIZES = List.of(8, 20, 50);
@@ -50,13 +53,21 @@ final class TrainingSamples {
     private static final int MIN_SENTENCE_CHARS = 70;
 
     private static final double MAX_STORY_SCORE = 0.3;
+    private static final String SENTENCE_ENDS = ".。।\"”";
+    private static final int MAX_HEADING_WORDS = 6;
     private static final String LATIN = "abcdefghijklmnopqrstuvwxyz";
     private static final String CYRILLIC = "абцдефгхийклмнопщрстувшжыз";
 
     private final Function<Article, List<Verdict>> classifier;
     private final WrittenLines written;
     private final Random random;
-    private final Map<String, Set<String>> wordsOfText = new HashMap<>();
+    private final Site site;
+    private final Site unrelated;
+    private final Subjects subjects;
+
+    /** The lines that are in several articles of the site. Some are boilerplate that the classifier misses. */
+    private final Set<String> repeated = new HashSet<>();
+
     private final TemplateKeys keys = new TemplateKeys();
 
     /**
@@ -69,14 +80,24 @@ final class TrainingSamples {
 
     private record Labelled(String line, Match match, boolean spam) {}
 
-    TrainingSamples(Function<Article, List<Verdict>> classifier, WrittenLines written, long seed) {
+    /** Prepares the corpora of a site. Sentences of the unrelated site stand in for teasers. */
+    TrainingSamples(
+            Site site, Site unrelated, Function<Article, List<Verdict>> classifier, WrittenLines written, long seed) {
+        this.site = site;
+        this.unrelated = unrelated;
+        this.subjects = new Subjects(site.articles());
         this.written = written;
         this.classifier = classifier;
         this.random = new Random(seed);
+        Set<String> seen = new HashSet<>();
+        site.articles().stream()
+                .flatMap(article -> article.lines().stream().distinct())
+                .filter(line -> !seen.add(line))
+                .forEach(repeated::add);
     }
 
-    /** Returns the corpora for a site. Sentences of an unrelated site stand in for boilerplate that reads like news. */
-    List<Sample> of(Site site, Site unrelated) {
+    /** Returns the corpora. */
+    List<Sample> all() {
         List<SiteArticle> all = site.articles();
         List<Labelled> labels = site.labels().stream()
                 .map(label -> new Labelled(label.line(), label.match(), label.spam()))
@@ -101,6 +122,10 @@ final class TrainingSamples {
             }
             for (int i = 0; i < SUBJECTS && 3 * size < all.size(); i++) {
                 addOneSubject(all, size, samples);
+                List<SiteArticle> corpus = subjects.nearest(pick(all), size);
+                addWrittenLines(corpus, List.of(), List.of(Kind.BACKGROUND), samples);
+                addWrittenLines(corpus, List.of(), List.of(Kind.NOTICE), samples);
+                addSubjectHeading(corpus, samples);
             }
         }
         return samples;
@@ -115,24 +140,24 @@ final class TrainingSamples {
             String sentence = sentences.remove(random.nextInt(sentences.size()));
             int most = Math.max(3, articles.size() * 6 / 10);
             int count = 3 + (int) Math.round((most - 3) * random.nextDouble() * random.nextDouble());
-            articles = withBackground(mostSimilarFirst(articles, words(sentence)), sentence, count);
+            articles = withBackground(subjects.mostSimilarFirst(articles, Subjects.words(sentence)), sentence, count);
             labels.add(new Labelled(sentence, Match.WORDS, false));
         }
         addBothLanguages("background", articles, labels, samples);
     }
 
     /** Selects the articles that share the most names with a sentence, and reuses it in most of them. */
-    private void addOneSubject(List<SiteArticle> site, int size, List<Sample> samples) {
-        SiteArticle donor = pick(site);
+    private void addOneSubject(List<SiteArticle> all, int size, List<Sample> samples) {
+        SiteArticle donor = pick(all);
         List<SiteArticle> others =
-                site.stream().filter(one -> !one.equals(donor)).toList();
+                all.stream().filter(one -> !one.equals(donor)).toList();
         List<String> sentences = storySentences(donor);
         Collections.shuffle(sentences, random);
         for (String sentence : sentences) {
-            Set<String> names = words(sentence);
+            Set<String> names = Subjects.words(sentence);
             names.removeIf(word -> !Character.isUpperCase(word.charAt(0)));
-            List<SiteArticle> corpus = mostSimilarFirst(others, names).subList(0, size);
-            if (names.size() > 1 && 2 * shared(corpus.get(size - 1), names) >= names.size()) {
+            List<SiteArticle> corpus = subjects.mostSimilarFirst(others, names).subList(0, size);
+            if (names.size() > 1 && 2 * subjects.shared(corpus.get(size - 1), names) >= names.size()) {
                 int count = Math.min(size, (int) (size * (0.5 + 0.7 * random.nextDouble())));
                 List<Labelled> labels = List.of(new Labelled(sentence, Match.WORDS, false));
                 addBothLanguages("one subject", withBackground(corpus, sentence, count), labels, samples);
@@ -153,15 +178,23 @@ final class TrainingSamples {
         return articles;
     }
 
-    private List<SiteArticle> mostSimilarFirst(List<SiteArticle> articles, Set<String> words) {
-        return articles.stream()
-                .sorted(Comparator.comparingLong(article -> -shared(article, words)))
-                .toList();
-    }
-
-    private long shared(SiteArticle article, Set<String> words) {
-        Set<String> own = wordsOfText.computeIfAbsent(article.article().text(), TrainingSamples::words);
-        return words.stream().filter(own::contains).count();
+    /** Inserts a sub-heading made of the words that are typical of a corpus, as in a series of daily reports. */
+    private void addSubjectHeading(List<SiteArticle> corpus, List<Sample> samples) {
+        List<String> words = new ArrayList<>(subjects.typicalWords(corpus, MAX_HEADING_WORDS));
+        if (words.size() < MAX_HEADING_WORDS) {
+            return;
+        }
+        Collections.shuffle(words, random);
+        String phrase = String.join(" ", words.subList(0, 2 + random.nextInt(MAX_HEADING_WORDS - 1)));
+        String heading = phrase.substring(0, 1).toUpperCase(Locale.ROOT) + phrase.substring(1);
+        int count = (int) (corpus.size() * (0.2 + 0.8 * random.nextDouble()));
+        double place = 0.2 + 0.6 * random.nextDouble();
+        List<SiteArticle> articles = subjects.mostSimilarFirst(corpus, Subjects.words(heading));
+        for (int a = 0; a < count; a++) {
+            int at = (int) (endOfStory(articles.get(a)) * (place + 0.4 * (random.nextDouble() - 0.5)));
+            articles.set(a, inserted(articles.get(a), at, List.of(heading)));
+        }
+        addBothLanguages("sub-heading", articles, List.of(new Labelled(heading, Match.WORDS, false)), samples);
     }
 
     /** Replaces the stories of some or all articles with versions of one story, which share part of their text. */
@@ -195,10 +228,7 @@ final class TrainingSamples {
     private void addFixedSentences(List<SiteArticle> corpus, List<SiteArticle> donors, List<Sample> samples) {
         List<String> sentences = storySentences(pick(donors));
         Collections.shuffle(sentences, random);
-        List<String> fixed = sentences.stream()
-                .limit(1 + random.nextInt(2))
-                .map(sentence -> random.nextBoolean() ? sentence : shortened(sentence))
-                .toList();
+        List<String> fixed = sentences.stream().limit(1 + random.nextInt(2)).toList();
         int place = random.nextInt(4);
         double fraction = 0.75 + 0.5 * random.nextDouble();
         int maxSentences = random.nextBoolean() ? 2 + random.nextInt(4) : Integer.MAX_VALUE;
@@ -214,7 +244,7 @@ final class TrainingSamples {
         List<Labelled> labels = fixed.stream()
                 .map(line -> new Labelled(line, Match.WORDS, true))
                 .toList();
-        addBothLanguages("fixed", articles, labels, samples);
+        addBothLanguages(TEASER, articles, labels, samples);
     }
 
     /** Inserts model-written lines of each kind, in English into the corpus and in other languages into its Cyrillic copy. */
@@ -246,7 +276,8 @@ final class TrainingSamples {
                 }
                 labels.add(new Labelled(line, kind == Kind.LABEL ? Match.PREFIX : Match.WORDS, kind.isSpam()));
             }
-            samples.add(sample(WRITTEN, articles, labels));
+            String name = kinds.size() > 1 ? "short lines" : kinds.get(0).name().toLowerCase(Locale.ROOT);
+            samples.add(sample(WRITTEN + name + (english ? "" : ", other languages"), articles, labels));
         }
     }
 
@@ -319,8 +350,10 @@ final class TrainingSamples {
     private List<String> storySentences(SiteArticle article) {
         List<String> sentences = new ArrayList<>();
         for (Verdict verdict : classifier.apply(article.article())) {
-            if (isStorySentence(verdict)) {
-                sentences.add(article.article().text(verdict.paragraph()));
+            String line = article.article().text(verdict.paragraph());
+            boolean complete = SENTENCE_ENDS.indexOf(line.charAt(line.length() - 1)) >= 0;
+            if (isStorySentence(verdict) && complete && !repeated.contains(line)) {
+                sentences.add(line);
             }
         }
         return sentences;
@@ -340,14 +373,6 @@ final class TrainingSamples {
         return verdict.paragraph().length() >= MIN_SENTENCE_CHARS && verdict.probability("spam") < MAX_STORY_SCORE;
     }
 
-    private String shortened(String sentence) {
-        String[] words = sentence.split(" ", -1);
-        int count = 7 + random.nextInt(8);
-        return count >= words.length
-                ? sentence
-                : String.join(" ", List.of(words).subList(0, count)) + ".";
-    }
-
     /** Keeps only the lines that follow an article's story. */
     private SiteArticle withStory(SiteArticle article, List<String> story) {
         List<String> lines = article.lines();
@@ -358,12 +383,6 @@ final class TrainingSamples {
         List<String> lines = new ArrayList<>(article.lines());
         lines.addAll(at, more);
         return article.withLines(lines);
-    }
-
-    private static Set<String> words(String text) {
-        Set<String> words = new HashSet<>(List.of(text.split("[\\s\\p{P}]+", -1)));
-        words.removeIf(word -> word.length() < 4);
-        return words;
     }
 
     private static List<SiteArticle> cyrillic(List<SiteArticle> articles) {

@@ -16,12 +16,13 @@ import org.parasift.bench.internal.templates.SiteCorpora.Site;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template.Match;
 import org.parasift.classify.internal.template.TemplateModel;
+import org.parasift.classify.internal.template.Wording;
 import org.parasift.text.Article;
 
 class TemplateBenchmarkTest {
     private static final Path LABELS = Path.of("../train/labels");
     private static final String HEADING = "What happens next?";
-    private static final String FOOTER = "The Harbor Ledger has covered diplomacy in the region since 1998.";
+    private static final String FOOTER = "The Harbor Ledger has published news of the region since 1998.";
 
     /** Returns a site of twelve model-written stories, each with a sub-heading and a footer. */
     private static Site site(int number) throws IOException {
@@ -58,15 +59,15 @@ class TemplateBenchmarkTest {
     void trainingLearnsTheLabelsAndIsRepeatable() throws IOException {
         String weights = train();
         TemplateModel model = TemplateModel.parse(weights);
-        assertThat(model.logOdds(Map.of("word:ledger", 1.0))).isPositive();
-        assertThat(model.logOdds(Map.of("word:happens", 1.0))).isNegative();
+        assertThat(model.logOdds(new Wording().of(FOOTER, Match.WORDS))).isPositive();
+        assertThat(model.logOdds(new Wording().of(HEADING, Match.WORDS))).isNegative();
         assertThat(train()).isEqualTo(weights);
     }
 
     private static String train() throws IOException {
-        WrittenLines written = WrittenLines.read(LABELS.resolve("templates/written.txt"));
+        WrittenLines written = WrittenLines.read(LABELS, new TreeMap<>());
         List<TrainingRows.Row> rows =
                 TrainingRows.of(List.of(site(0), site(1), site(2)), written, ParagraphClassifier.builtIn());
-        return new TemplateTraining(rows, new TreeMap<>(), 0.78).weightsFile();
+        return new TemplateTraining(rows, written, new TreeMap<>(), 0.78).weightsFile();
     }
 }

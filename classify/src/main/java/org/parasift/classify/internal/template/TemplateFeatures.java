@@ -10,17 +10,14 @@ import org.parasift.token.Tokenizer;
 
 /**
  * Describes a recurring line for the {@link TemplateModel}. The only feature that differs between its occurrences is their own
- * score, which {@link #scoreFeature} names. Owned by one thread.
+ * score, which {@link #scoreFeature} names.
  */
 public final class TemplateFeatures {
-    /** Starts the names of the features for single words. */
-    public static final String WORD = "word:";
-
-    /** Only short lines are described by their words. The paragraph model reads longer ones well enough. */
-    private static final int MAX_WORDS = 16;
-
     /** More stories are no further evidence. */
     private static final double MAX_STORIES = 50;
+
+    /** A lower score is no further evidence, because the paragraph model does not know that the line recurs. */
+    private static final double MIN_LOG_ODDS = -3;
 
     /** Lines are long from the first length, and fully so at the second. */
     private static final double SHORT_CHARS = 40;
@@ -28,6 +25,7 @@ public final class TemplateFeatures {
     private static final double LONG_CHARS = 110;
     private static final int CHARS_PER_IDEOGRAPH = 3;
     private static final int MIN_SITE_NAME_CHARS = 4;
+    private static final double MANY_NAMES = 3;
 
     /** The features that get a second weight for long lines, and a third for prefixes. */
     private static final List<String> CROSSED = List.of(
@@ -47,25 +45,26 @@ public final class TemplateFeatures {
             "full-stop",
             "length");
 
-    private final TemplateKeys keys = new TemplateKeys();
+    private TemplateFeatures() {}
 
     /** Returns the name of the feature whose value is the log-odds of one occurrence's score. */
     public static String scoreFeature(Candidate line) {
         return line.isOtherLanguage() ? "score:other-language" : "score";
     }
 
-    /** Returns all other features, in a fixed order. */
-    public Map<String, Double> of(Candidate line) {
+    /** Returns all other features, in a fixed order, given the log-odds of the line's {@link Wording}. */
+    public static Map<String, Double> of(Candidate line, double wording) {
         Map<String, Double> features = new LinkedHashMap<>();
         features.put("bias", 1.0);
         features.put("other-language", flag(line.isOtherLanguage()));
-        features.put("mean-" + scoreFeature(line), line.meanLogOdds());
+        features.put("mean-" + scoreFeature(line), Math.max(MIN_LOG_ODDS, line.meanLogOdds()));
         addCounts(line.counts(), features);
         addContext(line, features);
         addShape(line, features);
         addMajority(features);
         addCrossed(line, features);
-        addWords(line, features);
+        addRoles(line, features);
+        addWording(wording, features);
         return features;
     }
 
@@ -141,15 +140,39 @@ public final class TemplateFeatures {
         }
     }
 
-    private void addWords(Candidate line, Map<String, Double> features) {
-        keys.open(line.line(), 0, line.line().length());
-        List<String> words = keys.fixedWords(line.counts().match());
-        long ideographs = words.stream()
-                .filter(word -> Character.isIdeographic(word.codePointAt(0)))
-                .count();
-        if (words.size() - ideographs / 2 <= MAX_WORDS) {
-            words.forEach(word -> features.put(WORD + word, 1 / Math.sqrt(words.size())));
+    /** Wording matters most for whole sentences, and where the paragraph model cannot read it. */
+    private static void addWording(double wording, Map<String, Double> features) {
+        features.put("wording", wording);
+        for (String name : List.of("full-stop", "long", "other-language")) {
+            features.put("wording*" + name, wording * features.getOrDefault(name, 0.0));
         }
+        // Teasers are worded like the story, but story text is rarely worded like a notice.
+        double notice = Math.max(0, wording);
+        features.put("notice", notice);
+        for (String name : List.of("long", "majority-of-many")) {
+            features.put("notice*" + name, notice * features.getOrDefault(name, 0.0));
+        }
+    }
+
+    /** A sub-heading is inside the story and before prose. A byline, a teaser or a footer has names that the story lacks. */
+    private static void addRoles(Candidate line, Map<String, Double> features) {
+        double position = features.getOrDefault("position", 0.0);
+        double fullStop = features.getOrDefault("full-stop", 0.0);
+        double middle = 4 * position * (1 - position);
+        features.put("sub-heading", middle * line.fractionBeforeProse() * (1 - fullStop));
+        features.put("overlap*length", line.meanOverlap() * features.getOrDefault("length", 0.0));
+        double names = line.counts().match() == Match.PREFIX ? 0 : Math.min(1, names(line.line()) / MANY_NAMES);
+        double otherNames = names * (1 - line.meanNameOverlap());
+        features.put("other-names", otherNames);
+        features.put("other-names*full-stop", otherNames * fullStop);
+    }
+
+    /** Counts the longer capitalized words after the first word. */
+    private static long names(String text) {
+        return Stream.of(text.split(" ", -1))
+                .skip(1)
+                .filter(word -> word.length() >= StoryWords.NAME_CHARS && Character.isUpperCase(word.charAt(0)))
+                .count();
     }
 
     /** Returns a value from 0 for a label to 1 for a line as long as a sentence. */

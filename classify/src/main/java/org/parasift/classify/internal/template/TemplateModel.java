@@ -11,8 +11,9 @@ import org.parasift.classify.internal.text.Resources;
 import org.parasift.classify.internal.weights.Logistic;
 
 /**
- * A logistic regression that decides whether a recurring line is boilerplate. {@code parasift bench templates --fit} trains it.
- * Immutable and thread-safe.
+ * Decides whether a recurring line is boilerplate. One logistic regression scores its {@link Wording}, and a second combines
+ * that score with the other {@link TemplateFeatures}. {@code parasift bench templates --fit} trains both. Immutable and
+ * thread-safe.
  */
 public final class TemplateModel {
     /** The probability from which a line is dropped. It was selected by cross-validation to protect story text. */
@@ -39,7 +40,7 @@ public final class TemplateModel {
         static final TemplateModel MODEL = parse(Resources.text(TemplateModel.class, "weights.txt"));
     }
 
-    /** Creates a model from the weight of each {@linkplain TemplateFeatures feature}. */
+    /** Creates a model from the weights of both regressions, whose features have different names. */
     public TemplateModel(Map<String, Double> weights) {
         this.weights = Map.copyOf(weights);
     }
@@ -69,12 +70,15 @@ public final class TemplateModel {
 
     /** Decides each line by its typical score, and finds the {@link Template#minScore} for single occurrences. */
     public List<Template> decide(List<Candidate> lines) {
-        TemplateFeatures features = new TemplateFeatures();
-        return lines.stream().map(line -> decide(line, features.of(line))).toList();
+        Wording wording = new Wording();
+        return lines.stream()
+                .map(line -> decide(
+                        line, logOdds(wording.of(line.line(), line.counts().match()))))
+                .toList();
     }
 
-    private Template decide(Candidate line, Map<String, Double> features) {
-        double base = logOdds(features);
+    private Template decide(Candidate line, double wording) {
+        double base = logOdds(TemplateFeatures.of(line, wording));
         double slope = weights.getOrDefault(TemplateFeatures.scoreFeature(line), 0.0);
         double logOdds = base + slope * line.meanLogOdds();
         boolean drop = logOdds >= THRESHOLD_LOG_ODDS && !mayBeDateline(line);
