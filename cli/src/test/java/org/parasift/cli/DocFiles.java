@@ -169,6 +169,8 @@ final class DocFiles {
         for (String name : List.of("text-news", "html/html-more", "topics/multi-pool")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
+        xz(folder.resolve("languages/sib200-train.jsonl.xz"), translations(random, "eng_Latn", "deu_Latn"));
+        xz(folder.resolve("languages/ntrex-dev.jsonl.xz"), translations(random, "eng", "deu"));
         Files.copy(Run.PROJECT.resolve("docs/examples/tags.csv"), folder.resolve("reuters-train.csv"));
         Files.copy(Run.PROJECT.resolve("docs/examples/tags-test.csv"), folder.resolve("reuters-test.csv"));
         for (String name : List.of("agnews-train", "agnews-test", "newsgroups-train", "newsgroups-test")) {
@@ -181,6 +183,18 @@ final class DocFiles {
         try (OutputStream out = new XZOutputStream(Files.newOutputStream(file), new LZMA2Options(0))) {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Returns JSONL that has the same documents in each language. */
+    private static String translations(Random random, String... languages) {
+        StringBuilder lines = new StringBuilder();
+        for (String language : languages) {
+            for (int a = 0; a < 24; a++) {
+                lines.append("{\"language\": \"%s\", \"document\": \"d%s\", \"topic\": \"t%s\", \"text\": \"%s\"}\n"
+                        .formatted(language, a, a % 3, String.join("\\n", story(random, a))));
+            }
+        }
+        return lines.toString();
     }
 
     /** Returns JSONL of articles with topic labels. */

@@ -91,6 +91,28 @@ class TrainTopicTest {
     }
 
     @Test
+    @Tag("slow")
+    void theTopicIsFilteredInOtherLanguages() {
+        assertThat(trainOnTable(20, "sport", "other").out()).containsPattern("languages .*de, en");
+        String sport = "Der Stürmer erzielte im Finale zwei Tore, und der Trainer lobte nach dem Spiel den Torwart,"
+                + " der mit der Mannschaft im Stadion die Meisterschaft feierte und den Pokal in die Höhe hielt.";
+        String finance = "Die Bank meldete höhere Gewinne, und die Anleger kauften nach der Mitteilung Aktien und"
+                + " Anleihen, weil sie trotz der Inflation mit einer Dividende und mit sinkenden Zinsen rechnen.";
+        Path model = root.resolve("m.psm");
+        assertThat(Run.in(root, sport, "clean", "-", "-m", model, "--to", "jsonl").out())
+                .contains("\"topic\":\"on-topic\"");
+        assertThat(Run.in(root, finance, "clean", "-", "-m", model).out()).isBlank();
+    }
+
+    @Test
+    @Tag("slow")
+    void ownVectorsWarnThatOtherLanguagesAreNotChecked() throws IOException {
+        Path vectors = Files.writeString(root.resolve("words.vec"), "striker 1 0\ninvestors 0 1\n");
+        assertThat(trainOnTable(8, "sport", "other", "--vectors", vectors).out())
+                .contains("languages en;", "warning   articles in any language but en are kept as not-checked");
+    }
+
+    @Test
     void refusesTooFewArticlesAndAmbiguousOrMisspelledLabels() {
         assertThat(trainOnTable(3, "yes", "no").err())
                 .contains("too few distinct on-topic articles: 3")
