@@ -21,7 +21,7 @@ public record Topic(Status status, OptionalDouble probability) {
         REVIEW,
         /** The article is about another topic. The topic filter drops all its paragraphs. */
         OFF_TOPIC,
-        /** The topic model does not support the article's language, so the topic filter does not apply. */
+        /** The article's language is unsupported or could not be identified, so the topic filter does not apply. */
         NOT_CHECKED;
 
         /** {@return the name used in JSONL and Spark output, such as <code>not-checked</code>} */

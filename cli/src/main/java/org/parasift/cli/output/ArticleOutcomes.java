@@ -35,6 +35,7 @@ public final class ArticleOutcomes {
     }
 
     private final double least;
+    private final UncheckedTopics unchecked = new UncheckedTopics();
     private long emptied;
     private long mostlyDropped;
     private long offTopic;
@@ -70,6 +71,7 @@ public final class ArticleOutcomes {
     /** Counts a cleaned article. */
     public synchronized void count(CleanedArticle article) {
         tally(article.outcome());
+        unchecked.count(article);
         for (int i = 0; i < article.verdicts().size(); i++) {
             boolean byTemplate = article.verdicts().get(i).basis() == Basis.TEMPLATE;
             templateLines +=
@@ -134,9 +136,18 @@ public final class ArticleOutcomes {
                     + (kept == 0 ? "" : ", " + Figures.grouped(kept) + " kept")
                     + (avoidable ? "; to keep them, use --keep-ids, --keep-articles-with or --any-topic" : ""));
         }
-        if (resumed > 0 && offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage + garbled > 0) {
+        tellUnchecked(console, model);
+        long reported = offTopic + emptied + mostlyDropped + whole + errorPages + otherLanguage + garbled;
+        if (resumed > 0 && reported + unchecked.total() > 0) {
             console.complain(
                     "these counts exclude the " + Figures.count(resumed, "record") + " of the interrupted run");
+        }
+    }
+
+    /** Reports the articles that the model's topic filter did not check, and why, unless that filter is disabled. */
+    public synchronized void tellUnchecked(Console console, Model model) {
+        if (model.judgesSubject() && unchecked.total() > 0) {
+            model.topicModel().map(unchecked::describe).ifPresent(console::complain);
         }
     }
 

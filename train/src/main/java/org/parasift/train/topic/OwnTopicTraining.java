@@ -226,7 +226,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         if (unchecked > 0) {
             warnings.add(
                     unchecked
-                            + " of the articles are in a language that the filter does not check; such articles are always kept.");
+                            + " of the articles are too short or in a language that the filter does not check; such articles are always kept.");
         }
         return warnings;
     }

@@ -100,6 +100,7 @@ public final class ClassifyCommand extends ArticleCommand {
         run.sum();
         coverage.warn(console);
         outcomes.tellLanguages(console);
+        outcomes.tellUnchecked(console, classifier.model());
         splitRows.warn(console, classifier.model().labels());
     }
 

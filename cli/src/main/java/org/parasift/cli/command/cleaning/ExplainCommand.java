@@ -245,7 +245,7 @@ public final class ExplainCommand extends BaseCommand {
         text.append(document.id() + (document.title().isEmpty() ? "" : ": " + normalize(document.title())) + "\n");
         text.append("topic: " + topic.status().field());
         if (topic.probability().isEmpty()) {
-            text.append(" (unsupported language)\n\n");
+            text.append(" (unsupported language, or too short to identify)\n\n");
             return;
         }
         text.append(", probability " + Figures.probability(topic.probability().getAsDouble())
