@@ -99,7 +99,8 @@ class TrainTopicTest {
         String finance = "Die Bank meldete höhere Gewinne, und die Anleger kauften nach der Mitteilung Aktien und"
                 + " Anleihen, weil sie trotz der Inflation mit einer Dividende und mit sinkenden Zinsen rechnen.";
         Path model = root.resolve("m.psm");
-        assertThat(Run.in(root, sport, "clean", "-", "-m", model, "--to", "jsonl").out())
+        assertThat(Run.in(root, sport, "clean", "-", "-m", model, "--to", "jsonl")
+                        .out())
                 .contains("\"topic\":\"on-topic\"");
         assertThat(Run.in(root, finance, "clean", "-", "-m", model).out()).isBlank();
     }

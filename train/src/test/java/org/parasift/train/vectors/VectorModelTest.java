@@ -37,7 +37,9 @@ class VectorModelTest {
 
     @Test
     void aRecipeWithoutATableNameUsesTheNewestTable() {
-        assertThat(FeatureRecipe.parse("recipe 1\ntokens\nvectors\nweighting tf=count idf=no norm=l2").vectorTable().map(VectorTable::name))
+        assertThat(FeatureRecipe.parse("recipe 1\ntokens\nvectors\nweighting tf=count idf=no norm=l2")
+                        .vectorTable()
+                        .map(VectorTable::name))
                 .contains("multilingual-2");
     }
 
