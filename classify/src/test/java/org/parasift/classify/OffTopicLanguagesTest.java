@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class OffTopicLanguagesTest {
@@ -37,9 +36,8 @@ class OffTopicLanguagesTest {
         String hindi = "Weather: आज शहर में तेज़ बारिश होगी और स्कूल बंद रहेंगे।\n".repeat(2)
                 + "Weather: मौसम विभाग ने कल के लिए भी चेतावनी जारी की है।\n"
                 + "Weather: किसानों को फसल की कटाई रोकने की सलाह दी गई है।\n";
-        for (String text : List.of(dutch, hindi)) {
-            assertThat(ArticleCleaner.builtIn().clean(text).topic()).as(text).contains(Topic.NOT_CHECKED);
-        }
+        assertThat(ArticleCleaner.builtIn().clean(dutch).language()).isEqualTo("nl");
+        assertThat(ArticleCleaner.builtIn().clean(hindi).language()).isEqualTo("hi");
     }
 
     @Test

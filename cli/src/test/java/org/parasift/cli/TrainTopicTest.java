@@ -98,11 +98,13 @@ class TrainTopicTest {
                 + " der mit der Mannschaft im Stadion die Meisterschaft feierte und den Pokal in die Höhe hielt.";
         String finance = "Die Bank meldete höhere Gewinne, und die Anleger kauften nach der Mitteilung Aktien und"
                 + " Anleihen, weil sie trotz der Inflation mit einer Dividende und mit sinkenden Zinsen rechnen.";
-        Path model = root.resolve("m.psm");
-        assertThat(Run.in(root, sport, "clean", "-", "-m", model, "--to", "jsonl")
-                        .out())
-                .contains("\"topic\":\"on-topic\"");
-        assertThat(Run.in(root, finance, "clean", "-", "-m", model).out()).isBlank();
+        assertThat(asJson(sport)).contains("\"topic\": \"on-topic\"");
+        assertThat(asJson(finance)).contains("\"topic\": \"off-topic\"");
+    }
+
+    private String asJson(String text) {
+        Run run = Run.in(root, text, "clean", "-", "-m", root.resolve("m.psm"), "--to", "jsonl");
+        return run.out();
     }
 
     @Test
