@@ -31,10 +31,11 @@ public record RuleBasedDetector(LanguageCheck rules) implements LanguageDetector
         private final Letters letters = new Letters();
         private final LanguageMix mix = new LanguageMix();
 
-        /** The samples in the Latin script that have no English word, joined by spaces. */
+        /** The samples of Latin-script prose that have no English word, joined by spaces. */
         private final char[] rest = new char[Samples.MAX_COUNT * (2 * Samples.LENGTH + Samples.MAX_SHIFT)];
 
         private int restLength;
+        private int restLetters;
 
         Check(LanguageCheck rules) {
             this.rules = rules;
@@ -48,13 +49,14 @@ public record RuleBasedDetector(LanguageCheck rules) implements LanguageDetector
                 return mix;
             }
             restLength = 0;
+            restLetters = 0;
             samples.select(text, from, to);
             for (int i = 0; i < samples.count(); i++) {
                 add(text, samples.start(i), samples.end(i));
             }
-            if (MIN_REST_RATIO * mix.unclear >= mix.english && rules.isUnknown(rest, 0, restLength, tokens)) {
-                mix.other += mix.unclear;
-                mix.unclear = 0;
+            if (MIN_REST_RATIO * restLetters >= mix.english && rules.isUnknown(rest, 0, restLength, tokens)) {
+                mix.other += restLetters;
+                mix.unclear -= restLetters;
             }
             return mix;
         }
@@ -67,7 +69,8 @@ public record RuleBasedDetector(LanguageCheck rules) implements LanguageDetector
                 return;
             }
             mix.unclear += letters.latin;
-            if (!letters.areMostlyNonLatin()) {
+            if (letters.formLatinProse() && !letters.areMostlyNonLatin()) {
+                restLetters += letters.latin;
                 System.arraycopy(text, from, rest, restLength, to - from);
                 restLength += to - from;
                 rest[restLength++] = ' ';
