@@ -18,9 +18,9 @@ import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.data.TrainingFiles;
-import org.parasift.train.internal.language.LanguageIdData;
-import org.parasift.train.internal.language.LanguageIdTraining;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.language.LanguageIdData;
+import org.parasift.train.news.internal.language.LanguageIdTraining;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicTraining;
 

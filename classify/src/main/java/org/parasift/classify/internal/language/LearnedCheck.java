@@ -1,11 +1,12 @@
 package org.parasift.classify.internal.language;
 
+import java.util.List;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.token.Tokenizer;
 
 /**
- * Classifies the samples of a text as English, another language or unclear, with the weights of a {@link LearnedDetector}.
+ * Classifies the samples of a text as English, another language or unclear, with the weights of a {@code LearnedDetector}.
  * Most English samples need only its word model, and samples in other scripts need no model. Owned by one thread.
  */
 public final class LearnedCheck implements EnglishCheck {
@@ -33,7 +34,8 @@ public final class LearnedCheck implements EnglishCheck {
     final Samples samples = new Samples();
     final LanguageMix mix = new LanguageMix();
 
-    private final LearnedDetector model;
+    private final SampleScorer languages;
+    private final SampleScorer englishWords;
     private final int english;
     private final Letters letters = new Letters();
     private final Page page = new Page();
@@ -44,10 +46,11 @@ public final class LearnedCheck implements EnglishCheck {
     /** Whether {@link #scores} belong to the last sample that was added. */
     private boolean scored;
 
-    LearnedCheck(LearnedDetector model) {
-        this.model = model;
-        this.english = model.codes().indexOf(LanguageDetector.ENGLISH);
-        this.scores = new double[model.codes().size()];
+    LearnedCheck(List<String> codes, SampleScorer languages, SampleScorer englishWords) {
+        this.languages = languages;
+        this.englishWords = englishWords;
+        this.english = codes.indexOf(LanguageDetector.ENGLISH);
+        this.scores = new double[codes.size()];
     }
 
     @Override
@@ -142,12 +145,12 @@ public final class LearnedCheck implements EnglishCheck {
 
     private double openAndScoreWords(char[] text, int from, int to) {
         page.open(text, from, to, Tokenizer.standard());
-        model.englishWords().score(page, features, wordScore);
+        englishWords.score(page, features, wordScore);
         return wordScore[0];
     }
 
     private void scoreOpenSample() {
-        model.languages().score(page, features, scores);
+        languages.score(page, features, scores);
         scored = true;
     }
 
@@ -170,6 +173,6 @@ public final class LearnedCheck implements EnglishCheck {
     }
 
     private double bestOtherScore() {
-        return scores[LearnedDetector.highest(scores, english)];
+        return scores[SampleScorer.highest(scores, english)];
     }
 }

@@ -47,7 +47,7 @@ public record LearnedDetector(
     @Override
     public String identify(String text) {
         char[] chars = text.toCharArray();
-        LearnedCheck check = new LearnedCheck(this);
+        LearnedCheck check = englishCheck();
         Samples samples = check.samples;
         samples.select(chars, 0, chars.length);
         double[] sums = new double[codes.size()];
@@ -68,29 +68,18 @@ public record LearnedDetector(
     }
 
     private String clearWinner(double[] sums, int weight) {
-        int best = highest(sums, -1);
+        int best = SampleScorer.highest(sums, -1);
         return sums[best] >= minScore * weight && lead(sums) >= minLead * weight ? codes.get(best) : UNKNOWN;
     }
 
     private static double lead(double[] scores) {
-        int best = highest(scores, -1);
-        return scores[best] - scores[highest(scores, best)];
-    }
-
-    /** Returns the index of the highest score other than the excluded one. */
-    static int highest(double[] scores, int excluded) {
-        int best = excluded == 0 ? 1 : 0;
-        for (int i = best + 1; i < scores.length; i++) {
-            if (i != excluded && scores[i] > scores[best]) {
-                best = i;
-            }
-        }
-        return best;
+        int best = SampleScorer.highest(scores, -1);
+        return scores[best] - scores[SampleScorer.highest(scores, best)];
     }
 
     @Override
     public LearnedCheck englishCheck() {
-        return new LearnedCheck(this);
+        return new LearnedCheck(codes, languages, englishWords);
     }
 
     /** Writes the contents of the section {@code LGID}. */

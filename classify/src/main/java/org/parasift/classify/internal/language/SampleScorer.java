@@ -30,6 +30,17 @@ public final class SampleScorer {
         weights.score(scratch, into);
     }
 
+    /** Returns the index of the highest score other than the excluded one. */
+    static int highest(double[] scores, int excluded) {
+        int best = excluded == 0 ? 1 : 0;
+        for (int i = best + 1; i < scores.length; i++) {
+            if (i != excluded && scores[i] > scores[best]) {
+                best = i;
+            }
+        }
+        return best;
+    }
+
     void write(ModelWriter to) throws IOException {
         to.writeText(extractor.recipe().toString());
         weights.write(to);

@@ -6,8 +6,8 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.segment.ArticleSettings;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 
 /** Scores an English segment as an article of its own, because the text model cannot read the segments around it. */
@@ -35,7 +35,7 @@ public final class StandaloneScorer implements SegmentScorer {
     private void open(int segment) {
         Article line = Article.of("", List.of(article.page().paragraphText(segment)));
         single.text().open(line, new Layout(line));
-        single.start(ArticleSettings.DEFAULT.site());
+        single.start(LineMemory.siteKey(""));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package org.parasift.train.internal.language;
+package org.parasift.train.news.internal.language;
 
 import java.util.HashMap;
 import java.util.List;

@@ -4,6 +4,6 @@
  * <p>{@code LanguageIdTraining} fits it to the samples that {@code LanguageIdData} reads.
  */
 @NullMarked
-package org.parasift.train.internal.language;
+package org.parasift.train.news.internal.language;
 
 import org.jspecify.annotations.NullMarked;

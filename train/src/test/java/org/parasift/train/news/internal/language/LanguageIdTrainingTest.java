@@ -1,4 +1,4 @@
-package org.parasift.train.internal.language;
+package org.parasift.train.news.internal.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
