@@ -23,6 +23,7 @@ public record IndexPage(List<StoredReport> reports) {
     private static final List<String> ORDER = List.of(
             "peers",
             "blind",
+            "scraped",
             "topic",
             "language-id",
             "builtin",

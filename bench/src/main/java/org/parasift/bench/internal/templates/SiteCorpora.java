@@ -92,6 +92,12 @@ public final class SiteCorpora {
         return read(OTHER_LANGUAGES.subList(0, 1), Map.of(Match.WORDS, file), MAX_TEST_ARTICLES);
     }
 
+    /** Returns the sites of {@link #otherLanguages}, with the labels of other articles, on which nothing was tuned. */
+    List<Site> otherLanguagesTest() throws IOException {
+        Path file = labels.resolveSibling("languages").resolve("test.csv");
+        return read(OTHER_LANGUAGES.subList(0, 1), Map.of(Match.WORDS, file), MAX_TEST_ARTICLES);
+    }
+
     private List<Site> read(List<String> texts, Map<Match, Path> labelFiles, int maxArticles) throws IOException {
         Map<Group, List<SiteArticle>> groups = new HashMap<>();
         Map<String, Group> groupOf = new HashMap<>();
@@ -113,7 +119,7 @@ public final class SiteCorpora {
         Map<String, Site> sites = new TreeMap<>();
         for (Map.Entry<Match, Path> file : labelFiles.entrySet()) {
             LabelTable table = LabelTable.read(file.getValue());
-            hashes.put(file.getValue().getFileName().toString(), table.hash());
+            hashes.put(withFolder(file.getValue()), table.hash());
             for (LabelTable.Row row : table.rows()) {
                 SiteArticle article = byId.get(row.article());
                 if (article == null
@@ -131,6 +137,12 @@ public final class SiteCorpora {
             }
         }
         return List.copyOf(sites.values());
+    }
+
+    /** Names a label file; two folders have a {@code test.csv}. */
+    private static String withFolder(Path file) {
+        Path absolute = file.toAbsolutePath();
+        return absolute.getName(absolute.getNameCount() - 2) + "/" + absolute.getFileName();
     }
 
     /** Samples by the hashes of the ids, the order in which articles were selected for labelling. */
