@@ -140,21 +140,12 @@ public final class PlaceColumns {
     /** Classifies how a line ends: as a sentence, openly, as a short heading, with a colon or with a question mark. */
     public static int ending(String line) {
         int last = SentenceEnds.lastBefore(line, line.length(), "\"'”“’»«」』)");
-        char end = last < 0 ? ' ' : line.charAt(last);
-        if (line.length() > MAX_HEADING && omitsFullStops(end)) {
-            return SENTENCE;
-        }
-        return switch (end) {
-            case '.', '!', '。', '！', '।', '۔', '։', '።', '།', '༎', '។', '៕', '။' -> SENTENCE;
+        return switch (last < 0 ? ' ' : line.charAt(last)) {
+            case '.', '!', '。', '！', '।', '۔', '։', '።' -> SENTENCE;
             case '?', '？', '؟' -> QUESTION;
             case ':', '：' -> COLON;
             default -> line.length() <= MAX_HEADING ? HEADING : OPEN;
         };
-    }
-
-    /** Tests for the Thai, Lao and Tibetan scripts, in which a sentence may end with a letter. */
-    private static boolean omitsFullStops(char c) {
-        return c >= 0x0E00 && c < 0x1000;
     }
 
     /** Returns 2 if a paragraph starts with a number that earlier text refers to, 1 for another number, or 0. */

@@ -1,12 +1,11 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Template;
+import org.parasift.cli.command.cleaning.CleanedRecord.Reported;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.io.document.Document;
@@ -27,9 +26,6 @@ record CleaningTally(
         OverwriteGuard guard,
         @Nullable CleaningReport report,
         boolean usesTemplates) {
-    /** What the report needs of an article. */
-    record Reported(ReportedArticle article, List<Template> templates) {}
-
     /** Prepares an article for the report, if there is one, while the worker thread still holds its analysis. */
     @Nullable
     Reported prepare(Document.Text text, CleanedArticle result) {

@@ -57,7 +57,7 @@ record RecordCleaner(
         if (logsRemoved) {
             result.removed(); // computes the reasons while this thread still holds the article's features
         }
-        CleaningTally.Reported reported = tally.prepare(text, result);
+        CleanedRecord.Reported reported = tally.prepare(text, result);
         if (records.isSequential()) {
             return new CleanedRecord(result, reported, () -> records.of(text, result, file));
         }
