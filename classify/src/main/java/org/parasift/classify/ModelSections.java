@@ -37,8 +37,11 @@ final class ModelSections {
 
     /** Returns the oldest format version that has all of a model's sections, so that older releases can read it. */
     static int version(Model model) {
-        if (!model.templates().isEmpty() || model.languageIdModel().isPresent()
-                || model.otherLanguages().filter(lines -> lines.formatVersion() == 5).isPresent()) {
+        if (!model.templates().isEmpty()
+                || model.languageIdModel().isPresent()
+                || model.otherLanguages()
+                        .filter(lines -> lines.formatVersion() == 5)
+                        .isPresent()) {
             return 5;
         }
         if (model.pipeline().generation() == Generation.NEWS_4

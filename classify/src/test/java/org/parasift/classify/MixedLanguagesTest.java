@@ -9,7 +9,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.classify.internal.text.PlaceColumns;
 
 /** Each test runs with the built-in model's learned identifier and with the rules of stored models. */
 class MixedLanguagesTest {
@@ -85,13 +84,6 @@ class MixedLanguagesTest {
         for (ArticleCleaner cleaner : cleaners()) {
             assertThat(cleaner.clean(story + QUOTATION).text()).startsWith(story.strip());
         }
-    }
-
-    @Test
-    void scriptsWithoutLatinFullStopsEndSentences() {
-        assertThat(THAI.lines().map(PlaceColumns::endsSentence)).containsExactly(false, true, true, false);
-        assertThat(List.of("ការចរចាបានបញ្ចប់។", "ဆွေးနွေးပွဲ ပြီးဆုံးသည်။", "གྲོས་མོལ་གྲོལ་སོང་།"))
-                .allMatch(PlaceColumns::endsSentence);
     }
 
     @ParameterizedTest

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
@@ -21,7 +23,6 @@ import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.markup.LabelledPage;
-import org.parasift.train.news.OtherLanguageTraining.Text;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
 final class OtherLanguageData {
@@ -40,9 +41,10 @@ final class OtherLanguageData {
     /** The site and language of every article and page, by ID. The output of an extractor has only the ID. */
     private final Map<String, Origin> origins = new HashMap<>();
 
-    private final List<Text> texts = new ArrayList<>();
+    private final List<LanguageText> texts = new ArrayList<>();
     private final List<WrittenLine> written = new ArrayList<>();
-    private final List<String> sentences = new ArrayList<>();
+    private final List<String> wordingSentences = new ArrayList<>();
+    private final SortedMap<String, List<String>> otherSentences = new TreeMap<>();
 
     private final Map<String, String> hashes = new HashMap<>();
 
@@ -75,7 +77,7 @@ final class OtherLanguageData {
     }
 
     /** Returns the labelled articles and pages. */
-    List<Text> texts() {
+    List<LanguageText> texts() {
         return List.copyOf(texts);
     }
 
@@ -84,8 +86,13 @@ final class OtherLanguageData {
     }
 
     /** Returns ordinary sentences in many languages, so that no language as such looks like boilerplate. */
-    List<String> sentences() {
-        return List.copyOf(sentences);
+    List<String> wordingSentences() {
+        return List.copyOf(wordingSentences);
+    }
+
+    /** Returns the sentences that the wording score does not learn from, by language and script. */
+    SortedMap<String, List<String>> otherSentences() {
+        return otherSentences;
     }
 
     /** Returns the entries of the model's manifest: the hashes of the files, except for those of {@link NewsData}. */
@@ -106,14 +113,14 @@ final class OtherLanguageData {
         for (String name : NewsDataReader.WEB_PAGES) {
             for (JsonNode page : LabelledPage.readLines(data.resolve(name), List.of(), json -> json)) {
                 String language = page.path("language").asText();
-                if (language.equals(OtherLanguageTraining.ENGLISH)) {
+                if (language.equals(LanguageDetector.ENGLISH)) {
                     continue;
                 }
                 origins.put(page.path("id").asText(), new Origin(site(page), language));
                 bodies.put(page.path("id").asText(), page.path("body").asText());
                 for (List<Example> rows : Example.byArticle(WebPages.rows(page, site(page), settings))
                         .values()) {
-                    add(new Text(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
+                    add(new LanguageText(language, !rows.get(0).article().id().endsWith(WebPages.EXTRACT), rows));
                 }
             }
         }
@@ -157,15 +164,15 @@ final class OtherLanguageData {
 
     private void addArticles(List<Example> rows) {
         for (List<Example> article : Example.byArticle(rows).values()) {
-            add(new Text(origin(article.get(0).article()).language(), false, article));
+            add(new LanguageText(origin(article.get(0).article()).language(), false, article));
         }
     }
 
     private Origin origin(Article article) {
-        return origins.getOrDefault(article.id(), new Origin("", OtherLanguageTraining.SCRAPED));
+        return origins.getOrDefault(article.id(), new Origin("", LanguageText.UNNAMED));
     }
 
-    private void add(Text text) {
+    private void add(LanguageText text) {
         if (!testSites.contains(text.site())) {
             texts.add(text);
         }
@@ -174,8 +181,12 @@ final class OtherLanguageData {
     private void readSentences() throws IOException {
         List<JsonNode> all = records(SENTENCES, "text");
         int interval = settings.integer("other-languages.wording.sentence-interval");
-        for (int i = 0; i < all.size(); i += interval) {
-            sentences.add(all.get(i).path("text").asText());
+        for (int i = 0; i < all.size(); i++) {
+            String language = all.get(i).path("language").asText();
+            List<String> into = i % interval == 0
+                    ? wordingSentences
+                    : otherSentences.computeIfAbsent(language, key -> new ArrayList<>());
+            into.add(all.get(i).path("text").asText());
         }
     }
 

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.MarkupRows;
 import org.parasift.classify.TextScores;
+import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
@@ -26,9 +26,9 @@ import org.parasift.train.markup.BlockTraining;
  */
 public final class OtherLanguageTraining {
     /** The language of a scraped article whose record does not name one. */
-    public static final String SCRAPED = "scraped";
+    public static final String SCRAPED = LanguageText.UNNAMED;
 
-    static final String ENGLISH = "en";
+    private static final String ENGLISH = LanguageDetector.ENGLISH;
 
     private static final Pattern WORD = Pattern.compile("\\b(?!https?\\b)[A-Za-z]+");
 
@@ -37,39 +37,26 @@ public final class OtherLanguageTraining {
     private final List<WeightedText> training = new ArrayList<>();
 
     /** The English texts whose letters are not scrambled. Sites in any language have some English boilerplate. */
-    private final List<Text> plainEnglish = new ArrayList<>();
+    private final List<LanguageText> plainEnglish = new ArrayList<>();
 
     private final SplittableRandom random;
 
-    private record WeightedText(Text text, double weight) {}
+    private record WeightedText(LanguageText text, double weight) {}
 
     /** A labelled text or whole page, with one row per line. Its language is a code or {@link #SCRAPED}. */
     public record Text(String language, boolean isPage, List<Example> rows) {
+        private static Text of(LanguageText text) {
+            return new Text(text.language(), text.isPage(), text.rows());
+        }
+
         /** Returns the story with up to {@code margin} lines on each side. */
         public Text around(int margin) {
-            int[] story = IntStream.range(0, rows.size())
-                    .filter(i -> rows.get(i).counts() && !NewsData.isSpam(rows.get(i)))
-                    .toArray();
-            if (story.length == 0) {
-                return this;
-            }
-            int end = Math.min(rows.size(), story[story.length - 1] + 1 + margin);
-            return with(SyntheticParagraph.of(rows.subList(Math.max(0, story[0] - margin), end)));
+            return of(new LanguageText(language, isPage, rows).around(margin));
         }
 
         /** {@return whether the text was saved by a scraper or an extractor, rather than rendered from a page} */
         public boolean isScraped() {
-            return !rows.get(0).article().id().startsWith(NewsData.WEB_PAGE);
-        }
-
-        String site() {
-            return rows.get(0).site();
-        }
-
-        Text with(List<SyntheticParagraph> parts) {
-            Example first = rows.get(0);
-            return new Text(
-                    language, false, SyntheticParagraph.rows(first.article().id(), parts, first.site()));
+            return new LanguageText(language, isPage, rows).isScraped();
         }
     }
 
@@ -92,9 +79,9 @@ public final class OtherLanguageTraining {
     private void addOtherLanguages() {
         double weight = settings.number("other-languages.text-weight");
         double scrapedWeight = settings.number("other-languages.scraped-weight");
-        for (Text text : data.texts()) {
+        for (LanguageText text : data.texts()) {
             add(text, text.isScraped() ? scrapedWeight : weight);
-            if (text.isPage) {
+            if (text.isPage()) {
                 add(text.around(1 + randomMargin()), weight);
                 add(text.around(0), settings.number("other-languages.story-only-weight"));
             }
@@ -103,11 +90,15 @@ public final class OtherLanguageTraining {
 
     private void addSyntheticScrapes() {
         SyntheticScrapes synthetic = new SyntheticScrapes(data, settings);
-        for (Text text : synthetic.withWrittenLines(settings.integer("other-languages.written.article-count"))) {
+        for (LanguageText text :
+                synthetic.withWrittenLines(settings.integer("other-languages.written.article-count"))) {
             training.add(new WeightedText(text, settings.number("other-languages.written.weight")));
         }
-        for (Text text : synthetic.withLists(settings.integer("other-languages.list.article-count"))) {
+        for (LanguageText text : synthetic.withLists(settings.integer("other-languages.list.article-count"))) {
             training.add(new WeightedText(text, settings.number("other-languages.list.weight")));
+        }
+        for (LanguageText text : synthetic.fromSentences(settings.integer("other-languages.sentences.article-count"))) {
+            training.add(new WeightedText(text, settings.number("other-languages.sentences.weight")));
         }
     }
 
@@ -117,7 +108,7 @@ public final class OtherLanguageTraining {
         int number = 0;
         for (List<Example> rows : articles(english.labelled())) {
             if (!english.isChosen(rows.get(0)) || number++ % interval == 0) {
-                addEnglish(new Text(ENGLISH, false, rows), weight);
+                addEnglish(new LanguageText(ENGLISH, false, rows), weight);
             }
         }
     }
@@ -125,7 +116,7 @@ public final class OtherLanguageTraining {
     private void addEnglishPages(NewsData english) {
         double weight = settings.number("other-languages.english.page-weight");
         for (List<Example> rows : articles(english.pages())) {
-            Text page = new Text(ENGLISH, true, rows);
+            LanguageText page = new LanguageText(ENGLISH, true, rows);
             if (!WrittenTexts.isWritten(rows.get(0)) && random.nextBoolean()) {
                 addEnglish(random.nextInt(3) == 0 ? page.around(randomMargin()) : page, weight);
             }
@@ -137,7 +128,7 @@ public final class OtherLanguageTraining {
         int briefInterval = settings.integer("other-languages.english.brief-interval");
         double weight = settings.number("other-languages.english.synthetic-weight");
         for (List<Example> rows : articles(SyntheticDamage.stories(english, count, briefInterval, settings.seed()))) {
-            addEnglish(new Text(ENGLISH, false, rows), weight);
+            addEnglish(new LanguageText(ENGLISH, false, rows), weight);
         }
     }
 
@@ -151,15 +142,15 @@ public final class OtherLanguageTraining {
 
     /** {@return the labelled texts in other languages} */
     public List<Text> texts() {
-        return data.texts();
+        return data.texts().stream().map(Text::of).toList();
     }
 
     /** Fits a model for {@link org.parasift.classify.Model#withOtherLanguages} to English and the selected languages. */
     public MarkupModel fit(Predicate<String> languages) {
         WordingTraining.Scores wording = fitWording(languages);
-        BlockTraining<Text> trees = new BlockTraining<>(settings, "other-languages");
+        BlockTraining<LanguageText> trees = new BlockTraining<>(settings, "other-languages");
         for (WeightedText next : training) {
-            if (next.text.language.equals(ENGLISH) || languages.test(next.text.language)) {
+            if (next.text.language().equals(ENGLISH) || languages.test(next.text.language())) {
                 addRows(next.text, next.weight, wording.without(next.text.site()), trees);
             }
         }
@@ -170,22 +161,22 @@ public final class OtherLanguageTraining {
         WordingTraining wording = new WordingTraining(settings);
         // The menus of whole pages would teach that every short phrase is boilerplate, including sub-headings.
         data.texts().stream()
-                .filter(text -> text.isScraped() && languages.test(text.language))
-                .forEach(text -> wording.addArticle(text.rows));
-        plainEnglish.forEach(text -> wording.addArticle(text.rows));
+                .filter(text -> text.isScraped() && languages.test(text.language()))
+                .forEach(text -> wording.addArticle(text.rows()));
+        plainEnglish.forEach(text -> wording.addArticle(text.rows()));
         data.written().stream()
                 .filter(line -> languages.test(line.language()))
                 .forEach(line -> wording.addLine(line.text(), line.kind().spam));
-        data.sentences().forEach(sentence -> wording.addLine(sentence, false));
+        data.wordingSentences().forEach(sentence -> wording.addLine(sentence, false));
         return wording.fit();
     }
 
-    private void addEnglish(Text text, double weight) {
+    private void addEnglish(LanguageText text, double weight) {
         int shift = random.nextInt(3) == 0 ? 0 : 1 + random.nextInt(25);
         if (shift == 0 && text.isScraped()) {
             plainEnglish.add(text);
         }
-        List<SyntheticParagraph> parts = text.rows.stream()
+        List<SyntheticParagraph> parts = text.rows().stream()
                 .map(row -> SyntheticParagraph.of(row).withText(scrambled(row.text(), shift)))
                 .toList();
         add(text.with(parts), weight);
@@ -204,12 +195,12 @@ public final class OtherLanguageTraining {
     }
 
     /** Adds a text, and for some a copy in a narrow column, whose lines cannot be joined in every script. */
-    private void add(Text text, double weight) {
+    private void add(LanguageText text, double weight) {
         training.add(new WeightedText(text, weight));
         int interval = settings.integer("other-languages.wrapped-interval");
-        if (!text.isPage && !text.language.equals(ENGLISH) && random.nextInt(interval) == 0) {
+        if (!text.isPage() && !text.language().equals(ENGLISH) && random.nextInt(interval) == 0) {
             Pattern line = Pattern.compile("(?s).{1," + (30 + random.nextInt(50)) + "}(?: |$)|.{1,40}");
-            List<SyntheticParagraph> lines = text.rows.stream()
+            List<SyntheticParagraph> lines = text.rows().stream()
                     .flatMap(row -> wrapped(SyntheticParagraph.of(row), line))
                     .toList();
             training.add(new WeightedText(text.with(lines), weight * settings.number("other-languages.wrapped-scale")));
@@ -225,8 +216,8 @@ public final class OtherLanguageTraining {
     }
 
     /** Weights lines by their length, and the story lines of a page up, so that they are not outvoted by its menus. */
-    private void addRows(Text text, double weight, TextScores wording, BlockTraining<Text> trees) {
-        Article article = text.rows.get(0).article();
+    private void addRows(LanguageText text, double weight, TextScores wording, BlockTraining<LanguageText> trees) {
+        Article article = text.rows().get(0).article();
         MarkupRows rows = MarkupRows.ofText(article, wording);
         int[] rowOf = MarkupRows.rowsOfLines(article);
         boolean[] story = new boolean[rows.size()];
@@ -235,7 +226,7 @@ public final class OtherLanguageTraining {
         double scale = weight * Math.min(1, Math.sqrt(fullWeightLines / rows.size()));
         double base = settings.number("other-languages.line.base-weight");
         int max = settings.integer("other-languages.line.max-characters");
-        for (Example line : text.rows) {
+        for (Example line : text.rows()) {
             int row = rowOf[line.paragraph()];
             if (line.counts()) {
                 story[row] |= !NewsData.isSpam(line);

@@ -16,7 +16,8 @@ final class SyntheticLists {
     private static final Pattern UNSPACED = Pattern.compile("[\\u3040-\\u9fff].*");
     private static final List<String> SEPARATORS =
             List.of(": ", ": ", ": ", " - ", " – ", " ", " ", " ", " | ", " = ", "：", ", ");
-    private static final List<String> BULLETS = List.of("", "", "", "", "", "- ", "• ", "– ", "%d. ", "%d. ", "%d) ", "(%d) ");
+    private static final List<String> BULLETS =
+            List.of("", "", "", "", "", "- ", "• ", "– ", "%d. ", "%d. ", "%d) ", "(%d) ");
     private static final List<String> ENDINGS = List.of("", "", "", "", "", ".", ";");
     private static final int MIN_WORDS = 20;
 

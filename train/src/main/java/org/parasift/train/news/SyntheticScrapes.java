@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.news.OtherLanguageTraining.Text;
 
 /**
  * Generates training articles in other languages by adding written lines or a list to the story of a labelled one. Each
@@ -21,7 +21,8 @@ final class SyntheticScrapes {
 
     private final Settings settings;
     private final SplittableRandom random;
-    private final Map<String, List<Text>> hosts = new TreeMap<>();
+    private final Map<String, List<String>> sentences;
+    private final Map<String, List<LanguageText>> hosts = new TreeMap<>();
     private final Map<Pool, List<WrittenLine>> written = new HashMap<>();
 
     /** A story only gets lines of its own fold, which its wording score has not seen either. */
@@ -29,8 +30,9 @@ final class SyntheticScrapes {
 
     SyntheticScrapes(OtherLanguageData data, Settings settings) {
         this.settings = settings;
+        this.sentences = data.otherSentences();
         this.random = new SplittableRandom(settings.seed());
-        for (Text text : data.texts()) {
+        for (LanguageText text : data.texts()) {
             if (!text.isPage() && story(text).size() >= MIN_HOST_LINES) {
                 hosts.computeIfAbsent(text.language(), key -> new ArrayList<>()).add(text);
             }
@@ -42,11 +44,11 @@ final class SyntheticScrapes {
     }
 
     /** Generates articles with written lines. */
-    List<Text> withWrittenLines(int perLanguage) {
-        List<Text> texts = new ArrayList<>();
+    List<LanguageText> withWrittenLines(int perLanguage) {
+        List<LanguageText> texts = new ArrayList<>();
         hosts.forEach((language, own) -> {
             for (int i = 0; i < perLanguage; i++) {
-                Text host = pick(own);
+                LanguageText host = pick(own);
                 List<WrittenLine> lines = written.get(new Pool(language, WordingTraining.fold(host.site(), settings)));
                 if (lines != null) {
                     texts.add(withWrittenLines(host, lines));
@@ -56,7 +58,7 @@ final class SyntheticScrapes {
         return texts;
     }
 
-    private Text withWrittenLines(Text host, List<WrittenLine> lines) {
+    private LanguageText withWrittenLines(LanguageText host, List<WrittenLine> lines) {
         List<SyntheticParagraph> parts = beginning(host);
         repeatFirstLine(parts);
         List<SyntheticParagraph> top = new ArrayList<>();
@@ -100,11 +102,11 @@ final class SyntheticScrapes {
     }
 
     /** Generates articles with a list or table, which often ends the story. The host's boilerplate may follow it. */
-    List<Text> withLists(int perLanguage) {
-        List<Text> texts = new ArrayList<>();
-        for (List<Text> own : hosts.values()) {
+    List<LanguageText> withLists(int perLanguage) {
+        List<LanguageText> texts = new ArrayList<>();
+        for (List<LanguageText> own : hosts.values()) {
             for (int i = 0; i < perLanguage; i++) {
-                Text host = pick(own);
+                LanguageText host = pick(own);
                 List<SyntheticParagraph> parts = beginning(host);
                 String story =
                         story(host).stream().map(SyntheticParagraph::text).collect(Collectors.joining(" "));
@@ -119,19 +121,39 @@ final class SyntheticScrapes {
         return texts;
     }
 
-    private List<SyntheticParagraph> beginning(Text host) {
+    /**
+     * Generates stories without boilerplate in about 200 languages. Otherwise prose in a script without spaces or full
+     * stops, such as Tibetan, would look like nothing but a list of links.
+     */
+    List<LanguageText> fromSentences(int perLanguage) {
+        List<LanguageText> texts = new ArrayList<>();
+        sentences.forEach((language, own) -> {
+            for (int i = 0; i < perLanguage; i++) {
+                List<SyntheticParagraph> parts = new ArrayList<>();
+                int start = random.nextInt(own.size());
+                int end = Math.min(own.size(), start + MIN_HOST_LINES + random.nextInt(MAX_HOST_LINES));
+                for (String sentence : own.subList(start, end)) {
+                    parts.add(SyntheticParagraph.own(ParagraphSplitter.trim(sentence)));
+                }
+                texts.add(new LanguageText(language, false, SyntheticParagraph.rows(language + i, parts, language)));
+            }
+        });
+        return texts;
+    }
+
+    private List<SyntheticParagraph> beginning(LanguageText host) {
         List<SyntheticParagraph> story = story(host);
         int length = MIN_HOST_LINES + random.nextInt(MAX_HOST_LINES - MIN_HOST_LINES);
         return new ArrayList<>(story.subList(0, Math.min(story.size(), length)));
     }
 
-    private static List<SyntheticParagraph> story(Text text) {
+    private static List<SyntheticParagraph> story(LanguageText text) {
         return SyntheticParagraph.of(text.rows()).stream()
                 .filter(part -> part.sure() && !part.spam())
                 .toList();
     }
 
-    private static List<SyntheticParagraph> footer(Text text) {
+    private static List<SyntheticParagraph> footer(LanguageText text) {
         List<SyntheticParagraph> parts = SyntheticParagraph.of(text.rows());
         int start = parts.size();
         while (start > 0 && parts.get(start - 1).spam()) {

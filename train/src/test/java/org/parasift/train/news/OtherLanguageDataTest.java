@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.internal.settings.Settings;
-import org.parasift.train.news.OtherLanguageTraining.Text;
 
 class OtherLanguageDataTest {
     private static final String HEADER = "article,paragraph,label,kind,sure\n";
@@ -53,12 +52,12 @@ class OtherLanguageDataTest {
 
     @Test
     void skipsEveryHostOfATestSite() throws IOException {
-        assertThat(read().texts()).extracting(Text::site).containsExactly("train.example", "page.example");
+        assertThat(read().texts()).extracting(LanguageText::site).containsExactly("train.example", "page.example");
     }
 
     @Test
     void extractorOutputHasTheLanguageOfItsPage() throws IOException {
-        assertThat(read().texts()).extracting(Text::language).containsExactly("es", "it");
+        assertThat(read().texts()).extracting(LanguageText::language).containsExactly("es", "it");
     }
 
     @Test

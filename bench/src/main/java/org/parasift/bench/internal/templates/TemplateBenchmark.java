@@ -57,11 +57,13 @@ public final class TemplateBenchmark {
                         english),
                 table(
                         "Other languages",
-                        describe(otherSites) + " Neither model was trained on these sites, and the labels informed no setting.",
+                        describe(otherSites)
+                                + " Neither model was trained on these sites, and the labels informed no setting.",
                         bySite(otherSites)),
                 table(
                         "Other languages, development set",
-                        describe(developmentSites) + " These are other articles from the same sites. The features of both models were chosen while watching them.",
+                        describe(developmentSites)
+                                + " These are other articles from the same sites. The features of both models were chosen while watching them.",
                         bySite(developmentSites)),
                 thresholds(blind.test()));
         SortedMap<String, String> hashes = new TreeMap<>(blind.hashes());

@@ -34,7 +34,7 @@ public final class BlockRows {
 
     /** Extracts the features of plain text, including {@link LineColumns}. */
     public static BlockRows of(PageTree text, WordingScore wording) {
-        BlockFeatures features = of(text, true).features;
+        BlockFeatures features = of(TextPage.withFullStops(text), true).features;
         LineColumns.addTo(features, wording);
         return new BlockRows(text, features, List.of(features.first()));
     }

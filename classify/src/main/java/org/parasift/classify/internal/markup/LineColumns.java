@@ -57,7 +57,11 @@ final class LineColumns {
 
     private void addSimilarLines() {
         int[] openings = new int[n];
-        Arrays.setAll(openings, i -> isRow(i) ? text(i).substring(0, Math.min(3, text(i).length())).hashCode() : i);
+        Arrays.setAll(
+                openings,
+                i -> isRow(i)
+                        ? text(i).substring(0, Math.min(3, text(i).length())).hashCode()
+                        : i);
         columns.add("list:same-pattern", countNearby(patterns));
         columns.add("list:same-opening", countNearby(openings));
     }

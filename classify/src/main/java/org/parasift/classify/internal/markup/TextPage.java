@@ -8,6 +8,13 @@ import org.parasift.text.Article;
 
 /** Represents plain text or Markdown as a flat page, so that {@link BlockFeatures} can describe its lines. */
 public final class TextPage {
+    /** The starts of two Unicode blocks. Lao and Tibetan are between them. */
+    private static final char THAI = 0x0E00;
+
+    private static final char BURMESE = 0x1000;
+
+    private static final int MAX_HEADING = 60;
+
     private TextPage() {}
 
     /** Returns a page with one block per paragraph of a layout, whose {@code source} still has its Markdown syntax. */
@@ -28,6 +35,23 @@ public final class TextPage {
             }
         }
         return new PageTree(elements, blocks, List.of(), "", "");
+    }
+
+    /**
+     * Returns a copy in which sentences in Thai, Lao, Tibetan, Burmese and Khmer end with a full stop. These scripts have
+     * other marks or none, so their prose would look like a list of links.
+     */
+    static PageTree withFullStops(PageTree page) {
+        List<PageTree.Block> blocks = page.blocks().stream()
+                .map(block -> lacksFullStop(block.text()) ? block.with(block.text() + ".") : block)
+                .toList();
+        return new PageTree(page.elements(), blocks, page.titles(), page.description(), page.body());
+    }
+
+    private static boolean lacksFullStop(String line) {
+        char last = line.charAt(line.length() - 1);
+        boolean mayEndWithLetter = last >= THAI && last < BURMESE;
+        return "།༎။។៕".indexOf(last) >= 0 || (mayEndWithLetter && line.length() > MAX_HEADING);
     }
 
     private static String tag(String line) {
