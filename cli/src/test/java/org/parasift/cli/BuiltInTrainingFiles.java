@@ -128,7 +128,7 @@ final class BuiltInTrainingFiles {
 
     private static String germanSentence(int number) {
         return """
-                {"language": "de", "text": "Die Regierung hat die Grenze nach %d Tagen wieder geöffnet."}""".formatted(number);
+                {"id": "%d", "language": "de", "text": "Die Regierung hat die Grenze nach %1$d Tagen wieder geöffnet."}""".formatted(number);
     }
 
     private String topicArticle(String name, int number) {

@@ -46,8 +46,15 @@ class WebPageCommandsTest {
     void optionsSelectWhatIsKept() {
         assertThat(run("clean").out()).contains(HEADLINE, FIRST, SECOND).doesNotContain("Startseite", "Impressum");
         assertThat(run("clean", "--body-only").out()).contains(FIRST, SECOND).doesNotContain(HEADLINE);
-        assertThat(run("clean", "--text-only").out()).contains("Startseite", FIRST);
         assertThat(run("clean", "--text-only", "--body-only").err()).contains("cannot be combined");
+    }
+
+    @Test
+    void textOnlyKeepsProseThatOnlyTheMarkupRulesOut() throws IOException {
+        String teaser = "Auch im vergangenen Winter war die Fähre nach einem Sturm ausgefallen.";
+        Files.writeString(page, PAGE.replace("<footer>", "<aside class=related><a href=/w>" + teaser + "</a></aside><footer>"));
+        assertThat(run("clean").out()).contains(FIRST).doesNotContain(teaser);
+        assertThat(run("clean", "--text-only").out()).contains(FIRST, teaser);
     }
 
     @Test
