@@ -2,10 +2,12 @@ package org.parasift.train.news;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Generates lists and tables in any language from the words of a story, such as election results by province. */
 final class SyntheticLists {
@@ -33,14 +35,23 @@ final class SyntheticLists {
 
     /** Returns the lines of a list, usually after an introduction; none if the story has too few words. */
     static List<String> from(String story, SplittableRandom random) {
+        return of(story, random).map(SyntheticLists::list).orElse(List.of());
+    }
+
+    /** Returns a sub-heading, unless the story has too few words. */
+    static Optional<String> heading(String story, SplittableRandom random) {
+        return of(story, random).map(lists -> capitalized(lists.phrase(1 + random.nextInt(4))));
+    }
+
+    private static Optional<SyntheticLists> of(String story, SplittableRandom random) {
         List<String> words =
                 WORD.matcher(story).results().map(MatchResult::group).toList();
-        return words.size() < MIN_WORDS ? List.of() : new SyntheticLists(words, random).list();
+        return words.size() < MIN_WORDS ? Optional.empty() : Optional.of(new SyntheticLists(words, random));
     }
 
     private List<String> list() {
         List<String> lines = new ArrayList<>();
-        int kind = random.nextInt(8);
+        int kind = random.nextInt(9);
         // Without figures or an introduction, a list could not be told from a menu.
         if (kind < 2 || random.nextInt(4) > 0) {
             lines.add(phrase(2 + random.nextInt(10)) + pick(List.of(":", ":", ":", ".")));
@@ -49,6 +60,7 @@ final class SyntheticLists {
             case 0, 1 -> addRows(phraseRow(), lines);
             case 2, 3 -> addGroups(lines);
             case 4, 5 -> addCells(lines);
+            case 6 -> addStatuses(lines);
             default -> addRows(figureRow(List.of()), lines);
         }
         return lines;
@@ -99,6 +111,17 @@ final class SyntheticLists {
         }
     }
 
+    /** Adds headings that each have one of two sentences under them, so that the sentences repeat. */
+    private void addStatuses(List<String> lines) {
+        List<String> statuses = Stream.generate(() -> capitalized(phrase(3 + random.nextInt(10))) + ".")
+                .limit(2)
+                .toList();
+        for (int count = 3 + random.nextInt(4); count > 0; count--) {
+            lines.add(name());
+            lines.add(pick(statuses));
+        }
+    }
+
     /** Chooses a format for rows of figures. Without labels, each row gets a new name. */
     private IntFunction<String> figureRow(List<String> labels) {
         String bullet = pick(BULLETS);
@@ -137,10 +160,13 @@ final class SyntheticLists {
     private String name() {
         List<String> parts = new ArrayList<>();
         for (int count = 1 + random.nextInt(nameWords); count > 0; count--) {
-            String word = pick(words);
-            parts.add(Character.toUpperCase(word.charAt(0)) + word.substring(1));
+            parts.add(capitalized(pick(words)));
         }
         return join(parts);
+    }
+
+    private static String capitalized(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 
     private String phrase(int length) {

@@ -17,7 +17,7 @@ import org.parasift.train.internal.settings.Settings;
 final class SyntheticScrapes {
     private static final int MAX_HOST_LINES = 15;
     private static final int MIN_HOST_LINES = 3;
-    private static final int REPEAT_INTERVAL = 8;
+    private static final int REPEAT_INTERVAL = 10;
 
     private final Settings settings;
     private final SplittableRandom random;
@@ -60,7 +60,7 @@ final class SyntheticScrapes {
 
     private LanguageText withWrittenLines(LanguageText host, List<WrittenLine> lines) {
         List<SyntheticParagraph> parts = beginning(host);
-        repeatFirstLine(parts);
+        addRepeats(parts);
         List<SyntheticParagraph> top = new ArrayList<>();
         List<SyntheticParagraph> end = new ArrayList<>();
         for (int count = 1 + random.nextInt(5); count > 0; count--) {
@@ -76,12 +76,23 @@ final class SyntheticScrapes {
         return host.with(parts);
     }
 
-    /** Sometimes repeats the headline or lead near the top, as scrapers do when a page has it in several places. */
-    private void repeatFirstLine(List<SyntheticParagraph> parts) {
-        if (random.nextInt(REPEAT_INTERVAL) == 0) {
-            parts.add(
-                    1 + random.nextInt(2), SyntheticParagraph.spam(parts.get(0).text(), "repeat"));
+    /** Sometimes repeats the first line near the top, or the start of the story after itself, as scrapers do. */
+    private void addRepeats(List<SyntheticParagraph> parts) {
+        int draw = random.nextInt(REPEAT_INTERVAL);
+        if (draw == 0) {
+            parts.add(1 + random.nextInt(2), copy(parts.get(0)));
+        } else if (draw == 1) {
+            int length = 2 + random.nextInt(parts.size() - 1);
+            parts.addAll(
+                    length,
+                    parts.subList(0, length).stream()
+                            .map(SyntheticScrapes::copy)
+                            .toList());
         }
+    }
+
+    private static SyntheticParagraph copy(SyntheticParagraph original) {
+        return SyntheticParagraph.spam(original.text(), "repeat");
     }
 
     private enum Place {
@@ -122,7 +133,7 @@ final class SyntheticScrapes {
     }
 
     /**
-     * Generates stories without boilerplate in about 200 languages. Otherwise prose in a script without spaces or full
+     * Generates stories with a sub-heading and no boilerplate in about 200 languages. Otherwise prose in a script without spaces or full
      * stops, such as Tibetan, would look like nothing but a list of links.
      */
     List<LanguageText> fromSentences(int perLanguage) {
@@ -135,6 +146,9 @@ final class SyntheticScrapes {
                 for (String sentence : own.subList(start, end)) {
                     parts.add(SyntheticParagraph.own(ParagraphSplitter.trim(sentence)));
                 }
+                SyntheticLists.heading(String.join(" ", own.subList(start, end)), random)
+                        .ifPresent(heading -> parts.add(
+                                1 + random.nextInt(Math.max(1, parts.size() - 1)), SyntheticParagraph.own(heading)));
                 texts.add(new LanguageText(language, false, SyntheticParagraph.rows(language + i, parts, language)));
             }
         });
