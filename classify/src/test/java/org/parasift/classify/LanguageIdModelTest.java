@@ -10,6 +10,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -69,6 +70,24 @@ class LanguageIdModelTest {
     void aQuotationStaysEvenIfItReadsLikeANotice() {
         String text = HINDI + "\"Please follow us on Twitter and share this message with everyone you know.\"\n";
         assertThat(cleaner.clean(text).text()).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "“We will not leave our homes.\nPlease share this message and follow us on Twitter.\nThank you all.”\n",
+                "मंत्री ने अपने संदेश में लिखा:\nThe talks have failed.\nPlease share this message and follow us on Twitter.\n",
+                "> Please share this message and follow us on Twitter.\n"
+            })
+    void everyLineOfAQuotationStays(String quotation) {
+        assertThat(cleaner.clean(HINDI + quotation).text()).isEqualTo(HINDI + quotation);
+    }
+
+    @Test
+    void aShortHeadlineThatLooksEnglishStays() {
+        String text =
+                "Brand in Lagerhalle\nDie Feuerwehr löschte den Brand am Abend.\nVerletzt wurde bei dem Feuer niemand.\n";
+        assertThat(cleaner.clean(text + text).text()).isEqualTo(text);
     }
 
     @Test

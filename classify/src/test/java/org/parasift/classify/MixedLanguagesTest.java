@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -108,6 +109,26 @@ class MixedLanguagesTest {
             assertThat(cleaned.verdicts()).extracting(Verdict::basis).containsOnly(Basis.WRONG_CHARSET);
             assertThat(cleaned.language()).isEqualTo("und");
         }
+    }
+
+    @Test
+    void otherFormsOfUnreadableTextAreKeptToo() {
+        String japanese = "ペルーとエクアドルは月曜日、11日間閉鎖されていた国境の橋を再開した。\n両国は今後も協議を続ける。\n";
+        String legacy = new String(japanese.getBytes(Charset.forName("Shift_JIS")), Charset.forName("windows-1252"));
+        String references = HINDI.chars()
+                .mapToObj(c -> c < 0x80 ? Character.toString(c) : "&#" + c + ";")
+                .collect(Collectors.joining());
+        for (String text : List.of(legacy, references)) {
+            assertThat(ArticleCleaner.builtIn().clean(text).outcome()).isEqualTo(Outcome.WRONG_CHARSET);
+        }
+    }
+
+    @Test
+    void aRowOfDashesIsNoWrongCharset() {
+        assertThat(ArticleCleaner.builtIn()
+                        .clean("—".repeat(400) + "\n" + ENGLISH)
+                        .outcome())
+                .isNotEqualTo(Outcome.WRONG_CHARSET);
     }
 
     @Test

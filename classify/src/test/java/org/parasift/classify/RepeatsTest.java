@@ -41,6 +41,15 @@ class RepeatsTest {
     }
 
     @Test
+    void keepsASentenceThatReturnsAboutSomeoneElse() {
+        String again = "The company did not respond to several requests for comment on Tuesday.\n";
+        String text = ENGLISH
+                + "Customs officers say that much of the fuel was carried by the lorries of Andes Freight.\n" + again
+                + "Another firm, Costa Cargo, is suspected of having sold the fuel on the Peruvian side.\n" + again;
+        assertThat(cleaner.clean(text).text()).isEqualTo(text);
+    }
+
+    @Test
     void leavesOtherLanguagesWholeOnRequest() {
         assertThat(cleaner.keepOtherLanguages().clean(SPANISH + SPANISH).text()).isEqualTo(SPANISH + SPANISH);
     }

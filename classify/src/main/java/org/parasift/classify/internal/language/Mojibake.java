@@ -10,6 +10,9 @@ public final class Mojibake {
     /** Fewer characters outside ASCII are no evidence. */
     private static final int MIN_CHARACTERS = 8;
 
+    /** Text with a reference such as {@code &#1087;} in fewer characters than this consists mostly of them. */
+    private static final int REFERENCE_SPACING = 14;
+
     /** The highest character in the single-byte charsets below, the trademark sign. */
     private static final char MAX_CHARACTER = '\u2122';
 
@@ -39,8 +42,13 @@ public final class Mojibake {
      */
     public static boolean isGarbled(char[] text, int from, int to, double minFraction) {
         int beyondAscii = 0;
+        int references = 0;
         for (int i = from; i < to; i++) {
             beyondAscii += text[i] >= 0x80 ? 1 : 0;
+            references += text[i] == '#' && i > from && text[i - 1] == '&' ? 1 : 0;
+        }
+        if (references >= MIN_CHARACTERS && references > (to - from) / REFERENCE_SPACING) {
+            return true;
         }
         int needed = Math.max(MIN_CHARACTERS, (int) (minFraction * (to - from)));
         if (beyondAscii < needed) {
@@ -80,15 +88,19 @@ public final class Mojibake {
         return c <= MAX_CHARACTER ? charset[c] & 0xFF : 0;
     }
 
-    /** Read as Latin-1, another script consists of accented letters. Read as UTF-8, it consists of U+FFFD. */
+    /** Read as Latin-1, another script consists of accented letters and symbols. Read as UTF-8, it consists of U+FFFD. */
     private static boolean isMisreadLegacyCharset(char[] text, int from, int to) {
         int visible = 0;
         int suspect = 0;
+        int symbols = 0;
         for (int i = from; i < to; i++) {
             char c = text[i];
             visible += c > ' ' ? 1 : 0;
             suspect += (c >= 0xC0 && c <= 0xFF) || c == '\uFFFD' ? 1 : 0;
+            int original = byteOf(c, CHARSETS[0]);
+            symbols += original >= 0x80 && original < 0xC0 ? 1 : 0;
         }
-        return 2 * suspect > visible;
+        // Symbols alone may be a row of dashes or bullets.
+        return 2 * (suspect + symbols) > visible && 10 * suspect > visible;
     }
 }

@@ -17,12 +17,16 @@ import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.PlaceColumns;
 
 /**
- * Drops exact copies of an earlier paragraph of the story, in any language. A copy under another question or heading has
- * a new meaning, and is left to the model.
+ * Drops text that was extracted twice, in any language: a copy that directly follows its original, or a copy of several
+ * consecutive paragraphs. A single paragraph that returns later may be a refrain or the same answer to another question,
+ * and is left to the model.
  */
 public final class RepeatPass implements Pass {
     /** Shorter lines also repeat within a story, as answers, sub-headings and table cells. */
     private static final int MIN_LENGTH = 60;
+
+    /** The same for a copy that does not directly follow its original. */
+    private static final int MIN_DISTANT_LENGTH = 200;
 
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
@@ -46,19 +50,35 @@ public final class RepeatPass implements Pass {
             return;
         }
         Map<CharBuffer, Segment> originals = new HashMap<>();
-        for (int i = 0; i < table.size(); i++) {
-            Segment segment = table.get(i);
-            Segment original = originals.putIfAbsent(chars(segment), segment);
-            if (original != null && isRedundant(segment, original, table)) {
-                rescore(segment, table);
-            }
+        int next = 0;
+        while (next < table.size()) {
+            Segment original = originals.putIfAbsent(chars(table.get(next)), table.get(next));
+            next += original == null ? 1 : readCopy(original.index, next, table);
         }
     }
 
-    private boolean isRedundant(Segment copy, Segment original, SegmentTable table) {
-        return !original.prediction.isSpam()
-                && Letters.weightedLength(text.page().chars(), copy.start, copy.end) >= MIN_LENGTH
-                && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
+    /** Rescores a run of copied segments if it is redundant, and returns their number. */
+    private int readCopy(int original, int copy, SegmentTable table) {
+        int count = 0;
+        int length = 0;
+        while (original + count < copy
+                && copy + count < table.size()
+                && chars(table.get(original + count)).equals(chars(table.get(copy + count)))) {
+            Segment segment = table.get(copy + count++);
+            length += Letters.weightedLength(text.page().chars(), segment.start, segment.end);
+        }
+        boolean followsOriginal = original + count == copy;
+        boolean redundant = followsOriginal
+                ? length >= MIN_LENGTH
+                : count > 1
+                        && length >= MIN_DISTANT_LENGTH
+                        && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
+        for (int i = 0; redundant && i < count; i++) {
+            if (!table.get(original + i).prediction.isSpam()) {
+                rescore(table.get(copy + i), table);
+            }
+        }
+        return count;
     }
 
     private void rescore(Segment segment, SegmentTable table) {
@@ -69,8 +89,8 @@ public final class RepeatPass implements Pass {
         }
     }
 
-    private String lineBefore(Segment segment, SegmentTable table) {
-        return segment.index == 0 ? "" : chars(table.get(segment.index - 1)).toString();
+    private String lineBefore(int segment, SegmentTable table) {
+        return segment == 0 ? "" : chars(table.get(segment - 1)).toString();
     }
 
     private CharBuffer chars(Segment segment) {
