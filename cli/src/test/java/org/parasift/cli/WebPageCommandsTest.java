@@ -52,7 +52,8 @@ class WebPageCommandsTest {
     @Test
     void textOnlyKeepsProseThatOnlyTheMarkupRulesOut() throws IOException {
         String teaser = "Auch im vergangenen Winter war die Fähre nach einem Sturm ausgefallen.";
-        Files.writeString(page, PAGE.replace("<footer>", "<aside class=related><a href=/w>" + teaser + "</a></aside><footer>"));
+        Files.writeString(
+                page, PAGE.replace("<footer>", "<aside class=related><a href=/w>" + teaser + "</a></aside><footer>"));
         assertThat(run("clean").out()).contains(FIRST).doesNotContain(teaser);
         assertThat(run("clean", "--text-only").out()).contains(FIRST, teaser);
     }
