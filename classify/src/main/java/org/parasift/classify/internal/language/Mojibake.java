@@ -10,7 +10,7 @@ public final class Mojibake {
     /** Fewer characters outside ASCII are no evidence. */
     private static final int MIN_CHARACTERS = 8;
 
-    /** Text with a reference such as {@code &#1087;} in fewer characters than this consists mostly of them. */
+    /** Text with one numeric character reference in fewer characters than this consists mostly of them. */
     private static final int REFERENCE_SPACING = 14;
 
     /** The highest character in the single-byte charsets below, the trademark sign. */
