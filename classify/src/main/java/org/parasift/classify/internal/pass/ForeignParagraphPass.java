@@ -61,12 +61,12 @@ public final class ForeignParagraphPass implements Pass {
         return !overridesTopic && table.filteredTopic().status() == Topic.Status.OFF_TOPIC && !isLargelyForeign(table);
     }
 
-    /** Tests whether the article is mixed or a third of its prose is foreign, in which case the English topic score is unreliable. */
+    /** Tests whether a third of the prose is in another language, in which case the English topic score is unreliable. */
     private boolean isLargelyForeign(SegmentTable table) {
         if (table.otherLanguageFraction() == 0) {
             return false; // reading every segment would slow English articles by 6%
         }
-        if (table.otherLanguageFraction() >= MIXED) {
+        if (3 * table.otherLanguageFraction() >= 1) {
             return true;
         }
         long prose = 0;
