@@ -150,7 +150,8 @@ public final class LanguageIdBenchmark {
                 row(openNlp.name() + ", articles", articles.in(language).openNlp()),
                 row(parasift.name() + ", sentences", sentences.in(language).parasift()),
                 row(openNlp.name() + ", sentences", sentences.in(language).openNlp()));
-        return new Table(title, "Fractions of the texts. OpenNLP always names its most probable language.", HEAD, rows);
+        return new Table(title, "Fractions of the texts. OpenNLP always names its most probable language.", HEAD, rows)
+                .withChart("Fraction correct, higher is better", "correct", "identifier");
     }
 
     private static List<Object> row(String name, List<Answer> answers) {
