@@ -105,10 +105,7 @@ public final class VectorsBenchmark {
                 + String.join(", ", main) + ".";
         List<Table> tables = List.of(
                 new Table("Accuracy", method, columns, summary)
-                        .withChart(
-                                "Accuracy with " + TABLES.get(1) + " in percent, higher is better",
-                                TABLES.get(1),
-                                "Language"),
+                        .withChart("Accuracy with " + TABLES.get(1) + " (%)", TABLES.get(1), "Language"),
                 new Table("By language", "Each language has the same sentences.", columns, byLanguage));
         String input = training.size() + " English training sentences from SIB-200 (Adelani et al. 2024, CC-BY-SA-4.0)";
         return new ScoreReport("vectors", "Pretrained vectors across languages", tables, hashes, input)
