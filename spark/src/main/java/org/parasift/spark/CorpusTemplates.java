@@ -30,8 +30,8 @@ import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
 import org.parasift.classify.internal.template.Observation;
 import org.parasift.classify.internal.template.TemplateModel;
-import org.parasift.cli.internal.ArticlePages;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.template.ArticlePages;
 import org.parasift.text.Article;
 
 /**

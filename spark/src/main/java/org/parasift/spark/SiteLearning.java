@@ -6,7 +6,7 @@ import org.apache.spark.broadcast.Broadcast;
 import org.parasift.classify.Model;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
-import org.parasift.cli.internal.TemplateOverrides;
+import org.parasift.io.internal.template.TemplateOverrides;
 
 /**
  * Implements {@code --learn-templates}: adds the lines that recur in a corpus to a model.

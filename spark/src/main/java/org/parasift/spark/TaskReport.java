@@ -3,7 +3,7 @@ package org.parasift.spark;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.TreeMap;
-import org.parasift.cli.internal.SiteMatches;
+import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.train.io.IoMessages;
 import org.parasift.train.io.Notices;
 

@@ -32,8 +32,12 @@ class PageColumnsTest {
 
     @Test
     void theTransformerCleansAColumnOfPages() {
-        Dataset<Row> pages =
-                Local.SPARK.createDataset(List.of(PAGE), Encoders.STRING()).toDF("text");
+        // Only the markup shows that this sentence is a teaser.
+        String teaser =
+                "<aside class=related><a href=/h>L'hiver dernier, le port était déjà resté fermé après une tempête.</a></aside>";
+        Dataset<Row> pages = Local.SPARK
+                .createDataset(List.of(PAGE.replace("</html>", teaser + "</html>")), Encoders.STRING())
+                .toDF("text");
         Row row =
                 new ParagraphTransformer().transform(pages).select("parasift.*").first();
         assertThat(row.<String>getAs("cleaned"))

@@ -11,6 +11,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
+import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.train.corpus.Corpus;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;

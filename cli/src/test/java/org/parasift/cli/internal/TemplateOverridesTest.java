@@ -8,6 +8,7 @@ import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.Template;
 import org.parasift.classify.Template.Action;
 import org.parasift.classify.Template.Match;
+import org.parasift.io.internal.template.TemplateOverrides;
 
 class TemplateOverridesTest {
     private static final String TEASER = "Read also: talks resume in the capital";

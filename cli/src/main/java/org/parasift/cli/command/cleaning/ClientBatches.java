@@ -4,9 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.parasift.cli.internal.SiteMatches;
 import org.parasift.cli.internal.TemplateCoverage;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.template.SiteMatches;
 import org.parasift.train.io.JsonWriter;
 
 /**

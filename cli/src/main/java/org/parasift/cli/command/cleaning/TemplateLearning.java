@@ -5,11 +5,11 @@ import java.util.function.Consumer;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
-import org.parasift.cli.internal.ArticlePages;
 import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ProgressBar;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.template.ArticlePages;
 
 /** Learns site templates from a command's input on the worker threads, and describes the result. */
 final class TemplateLearning {

@@ -1,4 +1,4 @@
-package org.parasift.cli.internal;
+package org.parasift.io.internal.template;
 
 import java.util.ArrayList;
 import java.util.HashMap;

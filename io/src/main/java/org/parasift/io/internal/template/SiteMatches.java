@@ -1,4 +1,4 @@
-package org.parasift.cli.internal;
+package org.parasift.io.internal.template;
 
 import java.io.Serializable;
 import java.util.Set;
@@ -58,15 +58,15 @@ public final class SiteMatches implements Serializable {
         return matches;
     }
 
-    long matching() {
+    public long matching() {
         return matching;
     }
 
-    long withoutSite() {
+    public long withoutSite() {
         return withoutSite;
     }
 
-    String otherSite() {
+    public String otherSite() {
         return otherSite;
     }
 }
