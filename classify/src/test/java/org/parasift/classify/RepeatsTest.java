@@ -33,6 +33,16 @@ class RepeatsTest {
     }
 
     @Test
+    void removesALaterCopyOfTheHeadlineOrOfALongParagraph() {
+        String headline = "Perú y Ecuador reabren su frontera\n";
+        String lead =
+                "Los ministros de Exteriores de los dos países firmaron el domingo en Lima un acuerdo que prevé patrullas conjuntas en el río Zarumilla.\n";
+        String story = headline + lead + SPANISH;
+        assertThat(cleaner.clean(headline + lead + headline + SPANISH).text()).isEqualTo(story);
+        assertThat(cleaner.clean(story + lead).text()).isEqualTo(story);
+    }
+
+    @Test
     void keepsTheSameAnswerToAnotherQuestion() {
         String answer = "I am not going to comment on the talks while they are still going on in Lima.\n";
         String interview = ENGLISH + "Will Ecuador withdraw its soldiers from the river?\n" + answer

@@ -17,16 +17,18 @@ import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.PlaceColumns;
 
 /**
- * Drops text that was extracted twice, in any language: a copy that directly follows its original, or a copy of several
- * consecutive paragraphs. A single paragraph that returns later may be a refrain or the same answer to another question,
- * and is left to the model.
+ * Drops exact copies of earlier paragraphs, in any language. A short sentence that returns later may be a refrain, and a
+ * copy under another question or heading has a new meaning, so both are left to the model.
  */
 public final class RepeatPass implements Pass {
     /** Shorter lines also repeat within a story, as answers, sub-headings and table cells. */
     private static final int MIN_LENGTH = 60;
 
     /** The same for a copy that does not directly follow its original. */
-    private static final int MIN_DISTANT_LENGTH = 200;
+    private static final int MIN_DISTANT_LENGTH = 120;
+
+    /** The same for a copy of the first line, which is usually the headline. */
+    private static final int MIN_HEADLINE_LENGTH = 20;
 
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
@@ -67,18 +69,24 @@ public final class RepeatPass implements Pass {
             Segment segment = table.get(copy + count++);
             length += Letters.weightedLength(text.page().chars(), segment.start, segment.end);
         }
-        boolean followsOriginal = original + count == copy;
-        boolean redundant = followsOriginal
-                ? length >= MIN_LENGTH
-                : count > 1
-                        && length >= MIN_DISTANT_LENGTH
-                        && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
+        boolean redundant = isRedundant(original, copy, count, length, table);
         for (int i = 0; redundant && i < count; i++) {
             if (!table.get(original + i).prediction.isSpam()) {
                 rescore(table.get(copy + i), table);
             }
         }
         return count;
+    }
+
+    private boolean isRedundant(int original, int copy, int count, int length, SegmentTable table) {
+        if (original == 0) {
+            return length >= MIN_HEADLINE_LENGTH;
+        }
+        if (original + count == copy) {
+            return length >= MIN_LENGTH;
+        }
+        return length >= MIN_DISTANT_LENGTH
+                && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
     }
 
     private void rescore(Segment segment, SegmentTable table) {
