@@ -255,7 +255,9 @@ public final class Model {
 
     /** {@return the article-level topic model; empty for models from before format version 3} */
     public Optional<TopicModel> topicModel() {
-        return topicFilter().map(TopicFilter::model);
+        return topicFilter()
+                .map(TopicFilter::model)
+                .map(topic -> languageIdModel().map(topic::with).orElse(topic));
     }
 
     /**

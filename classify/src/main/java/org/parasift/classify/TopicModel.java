@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.WeightSections;
@@ -32,7 +33,15 @@ public final class TopicModel {
     private final String name;
     private final TopicClassifier classifier;
 
+    /** Identifies the language of a text for {@link #classify}. */
+    private final UnaryOperator<String> identifier;
+
     private TopicModel(String name, TopicClassifier classifier) {
+        this(name, classifier, LanguageIdentifier::identify);
+    }
+
+    private TopicModel(String name, TopicClassifier classifier, UnaryOperator<String> identifier) {
+        this.identifier = identifier;
         this.name = name;
         this.classifier = classifier;
     }
@@ -67,9 +76,8 @@ public final class TopicModel {
         Page page = new Page();
         page.open(article, Tokenizer.standard());
         SubwordModel subwords = classifier.subwords();
-        String language = subwords == null
-                ? ""
-                : LanguageIdentifier.identify(TopicScorer.languageSample(page, title, paragraph -> true));
+        String language =
+                subwords == null ? "" : identifier.apply(TopicScorer.languageSample(page, title, paragraph -> true));
         if (subwords != null && language.equals(LanguageIdentifier.UNDETERMINED)) {
             language = subwords.wordLanguage();
         }
@@ -88,7 +96,7 @@ public final class TopicModel {
      * @return a copy with this name
      */
     public TopicModel named(String topic) {
-        return new TopicModel(topic, classifier);
+        return new TopicModel(topic, classifier, identifier);
     }
 
     /**
@@ -101,7 +109,7 @@ public final class TopicModel {
      */
     public TopicModel withSubwords(SubwordWeights second, String language, Map<String, Double> margins) {
         return new TopicModel(
-                name, classifier.with(new SubwordModel(second.folded(), language, new TreeMap<>(margins))));
+                name, classifier.with(new SubwordModel(second.folded(), language, new TreeMap<>(margins))), identifier);
     }
 
     /** {@return the sorted codes of the languages that the topic filter checks with this model, such as {@code en}} */
@@ -140,7 +148,12 @@ public final class TopicModel {
      * @throws IllegalArgumentException if a probability is not between 0 and 1
      */
     public TopicModel withThresholds(double drop, double uncertain) {
-        return new TopicModel(name, classifier.withThresholds(drop, uncertain));
+        return new TopicModel(name, classifier.withThresholds(drop, uncertain), identifier);
+    }
+
+    /** Returns a copy that identifies languages as the model that contains it does. */
+    TopicModel with(LanguageIdModel learned) {
+        return new TopicModel(name, classifier, learned::identify);
     }
 
     TopicClassifier classifier() {
@@ -154,7 +167,9 @@ public final class TopicModel {
             return this;
         }
         return new TopicModel(
-                name, classifier.with(new SubwordModel(subwords.weights(), subwords.wordLanguage(), new TreeMap<>())));
+                name,
+                classifier.with(new SubwordModel(subwords.weights(), subwords.wordLanguage(), new TreeMap<>())),
+                identifier);
     }
 
     /** Returns whether the model has parts that require format version 4. */

@@ -67,6 +67,13 @@ class LanguageIdModelTest {
     }
 
     @Test
+    void theTopicModelUsesTheIdentifierOfItsModel() {
+        Article article = ParagraphSplitter.split("a", HINDI);
+        assertThat(classifier.topic(article))
+                .contains(classifier.model().topicModel().orElseThrow().classify(article, ""));
+    }
+
+    @Test
     void aQuotationStaysEvenIfItReadsLikeANotice() {
         String text = HINDI + "\"Please follow us on Twitter and share this message with everyone you know.\"\n";
         assertThat(cleaner.clean(text).text()).isEqualTo(text);

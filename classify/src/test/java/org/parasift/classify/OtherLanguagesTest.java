@@ -63,7 +63,7 @@ class OtherLanguagesTest {
                 """;
         CleanedArticle cleaned = clean(model, story + "（责任编辑：林晓）\n");
         assertThat(cleaned.text()).isEqualTo(story);
-        assertThat(cleaned.removed().get(0).reason()).isIn("byline or author note", "wording typical of boilerplate");
+        assertThat(cleaned.removed().get(0).reason()).isEqualTo("wording typical of boilerplate");
     }
 
     @ParameterizedTest

@@ -10,10 +10,10 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
+import org.parasift.classify.internal.language.LanguageDetector;
 
 /** Counts the articles that the topic filter did not check, by cause. Not thread-safe. */
 final class UncheckedTopics {
-    private static final String UNKNOWN_LANGUAGE = "und";
     private static final int MAX_LISTED_LANGUAGES = 8;
 
     private final Map<String, Long> byLanguage = new TreeMap<>();
@@ -37,7 +37,7 @@ final class UncheckedTopics {
     /** Returns the total and its causes. */
     String describe(TopicModel filter) {
         Map<String, Long> unsupported = new TreeMap<>(byLanguage);
-        unsupported.remove(UNKNOWN_LANGUAGE);
+        unsupported.remove(LanguageDetector.UNKNOWN);
         // An article in a supported language is skipped only if its story is too short or unclear.
         filter.languages().forEach(unsupported::remove);
         long unidentified = sum(byLanguage) - sum(unsupported);

@@ -202,7 +202,7 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         }
         String which = checked.size() == 1 ? "any language but " + checked.get(0) : String.join(", ", missing);
         String cause = vectors.name().equals(VectorTable.BUILT_IN)
-                ? "the topic does not transfer reliably"
+                ? "the topic could not be shown to transfer reliably"
                 : "the transfer of these vectors cannot be measured";
         return Optional.of("articles in " + which + " are kept as not-checked, because " + cause + ".");
     }

@@ -1,12 +1,14 @@
 package org.parasift.classify.internal.language;
 
+import org.parasift.classify.internal.text.LanguageIdentifier;
+
 /** Identifies the language of a text for a news model. Implementations are immutable and thread-safe. */
 public interface LanguageDetector {
     /** The code of English. */
-    String ENGLISH = "en";
+    String ENGLISH = LanguageIdentifier.ENGLISH;
 
     /** The result for a text that is too short, mixed, or in a language that the detector does not know. */
-    String UNKNOWN = "und";
+    String UNKNOWN = LanguageIdentifier.UNDETERMINED;
 
     /** Returns the ISO 639-1 code of a text's language, its ISO 639-3 code if it has none, or {@link #UNKNOWN}. */
     String identify(String text);
