@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,6 +37,9 @@ public final class ScrapedText {
     public static final String DEVELOPMENT_LABELS = "languages/sites-dev-labels.csv";
 
     private static final long SEED = 1;
+
+    /** The languages that have four fifths of the spam lines, and so dominate the overall result. */
+    private static final Set<String> MOST_SPAM = Set.of("hi", "ta", "bn");
 
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final Map<String, JsonNode> records = new HashMap<>();
@@ -110,7 +114,7 @@ public final class ScrapedText {
 
     private Table byLanguage(List<Prediction> predictions) {
         List<List<Object>> rows = new ArrayList<>();
-        groups(predictions, row -> field(row.article().id(), "language")).forEach((language, own) -> {
+        groups(predictions, this::language).forEach((language, own) -> {
             List<Prediction> spam = withLabel(own, NewsData.SPAM);
             List<Prediction> story = withLabel(own, NewsData.ON_TOPIC);
             rows.add(List.of(
@@ -121,11 +125,23 @@ public final class ScrapedText {
                     story.size(),
                     errors(story)));
         });
+        SpamScores others = SpamScores.of(
+                predictions.stream()
+                        .filter(row -> !MOST_SPAM.contains(language(row.example())))
+                        .toList(),
+                SEED);
+        String text = String.format(
+                Locale.ROOT,
+                "Most languages have too few sites and spam lines for a rate, so these are counts. Without Hindi, Tamil"
+                        + " and Bengali, spam F1 is %.3f and %.2f%% of the story lines are kept.",
+                others.f1().value(),
+                100 * others.kept().value());
         return new Table(
-                "Test set by language",
-                "Most languages have too few sites and spam lines for a rate, so these are counts.",
-                "Language | Sites | Spam lines | Removed | Story lines | Lost",
-                rows);
+                "Test set by language", text, "Language | Sites | Spam lines | Removed | Story lines | Lost", rows);
+    }
+
+    private String language(Example row) {
+        return field(row.article().id(), "language");
     }
 
     private Table thresholds(ArticleCleaner cleaner) {
