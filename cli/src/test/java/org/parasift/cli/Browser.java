@@ -125,6 +125,13 @@ public final class Browser implements AutoCloseable {
         call("Page.navigate", JSON.createObjectNode().put("url", address));
     }
 
+    /** Reloads the page and waits until it is complete. */
+    void reload() throws InterruptedException {
+        value("window.stale = true");
+        call("Page.reload", JSON.createObjectNode());
+        await("!window.stale && document.readyState === 'complete'");
+    }
+
     /** Prefers dark or light colours. */
     public void dark(boolean dark) throws InterruptedException {
         ObjectNode media = JSON.createObjectNode();

@@ -70,13 +70,8 @@ class CleaningReportPageTest {
             assertThat(browser.complaints()).isEmpty();
         }
         assertThat(Files.readString(ids)).isEqualTo("m7\n" + ODD_ID.replace("\r\n", " ") + "\n");
-        assertThat(command).startsWith("parasift clean ").endsWith(" --keep-ids keep-ids.txt");
-        String[] words = command.replace("parasift clean", "clean")
-                .replace("keep-ids.txt", ids.toString())
-                .split(" ", -1);
-        Run again = Run.in(root, "", (Object[]) words);
-        assertThat(again.code()).as(again.err()).isZero();
-        String cleaned = Files.readString(root.resolve("out.csv"));
+        assertThat(command).endsWith(" --keep-ids keep-ids.txt");
+        String cleaned = rerun(command.replace("keep-ids.txt", ids.toString()));
         assertThat(cleaned).contains("Derby fans sang.").doesNotContain(TEASER);
         assertThat(matches(cleaned, "(The striker)")).hasSize(2);
     }
@@ -87,8 +82,9 @@ class CleaningReportPageTest {
         clean(Samples.csv(), "--topic-threshold=0.123");
         String options = "document.getElementById('options').textContent";
         try (Browser browser = open()) {
-            assertThat(browser.value(options)).isEqualTo(" --keep-ids keep-ids.txt --topic-threshold 0.123");
+            assertThat(browser.value(options)).isEqualTo(" --topic-threshold 0.123");
             browser.click("[name=threshold][value='0.5']");
+            browser.reload();
             assertThat(browser.value(options)).isEqualTo(" --topic-threshold 0.5");
             assertThat(browser.value("document.getElementById('marker').getAttribute('x')"))
                     .isEqualTo("50%");
@@ -96,6 +92,62 @@ class CleaningReportPageTest {
                     .containsOnlyOnce("--topic-threshold");
             assertThat(browser.complaints()).isEmpty();
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void searchFindsAWordAnywhereAndTicksSurviveAReload() throws IOException, InterruptedException {
+        String late = FOOTBALL + "\nThe fans sang.\nThe Ban\u00ADdits won the other match.";
+        String table = "id,text\n" + Csv.line("a", FOOTBALL) + Csv.line("b", late) + Csv.line("c", FOOTBALL);
+        assertThat(clean(table)).contains("The search covers the full text of all of them");
+        String ticked = "[...document.querySelectorAll('.articles :checked')].map(box => box.value)";
+        try (Browser browser = open()) {
+            browser.click("#dropped [type=search]");
+            browser.type("bandits striker");
+            assertThat(browser.value(SHOWN)).isEqualTo("1");
+            assertThat(browser.value("document.querySelector('.excerpt').textContent"))
+                    .isEqualTo("The Ban\u00ADdits won the other match.");
+            browser.click("#dropped .all");
+
+            browser.reload();
+            assertThat(browser.value(ticked)).isEqualTo("b");
+            assertThat(browser.value("document.getElementById('options').textContent"))
+                    .isEqualTo(" --keep-ids keep-ids.txt");
+
+            clean("id,text\n" + Csv.line("b", FOOTBALL));
+            browser.reload();
+            assertThat(browser.value(ticked)).as("ticks in another report").isEmpty();
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theCommandForTheRestKeepsAnArticleBeyondTheSearchLimit() throws IOException, InterruptedException {
+        String late = (FOOTBALL + "\n").repeat(400) + "The Bandits won the other match.";
+        String page = clean("id,text\n" + Csv.line("a", FOOTBALL) + Csv.line("b", late));
+        assertThat(page).contains("only the first 100,000 characters of 1 longer article");
+        String command;
+        try (Browser browser = open()) {
+            browser.click("#dropped [type=search]");
+            browser.type("bandits");
+            assertThat(browser.value(SHOWN)).isEqualTo("0");
+            command = browser.value("document.querySelector('.coverage pre').textContent");
+        }
+        assertThat(command).endsWith(" --keep-articles-with='bandits'");
+        assertThat(rerun(command.replace("'", ""))).contains("The Bandits won");
+    }
+
+    @Test
+    void entriesLinkOnlyToWebAddresses() throws IOException {
+        String page = clean("id,url,text\n"
+                + Csv.line("a", " https://sport.example/a?b=1&c=\"2\"", FOOTBALL)
+                + Csv.line("HTTP://sport.example/b", "", FOOTBALL)
+                + Csv.line("c", "javascript:alert('https://sport.example')", FOOTBALL)
+                + Csv.line("d", "file:///d.html", FOOTBALL)
+                + Csv.line("e", "//sport.example/e", FOOTBALL));
+        assertThat(matches(page, "<a href=\"([^#][^\"]*)"))
+                .containsExactly("https://sport.example/a?b=1&amp;c=&quot;2&quot;", "HTTP://sport.example/b");
     }
 
     @Test
@@ -148,7 +200,7 @@ class CleaningReportPageTest {
         String frequent = TEASER + "</bdi> <small>× 3";
         assertThat(clean(Samples.csv()))
                 .contains(removed, frequent, "dropped 1 as off-topic")
-                .containsOnlyOnce("The coach praised");
+                .doesNotContain("<del>The coach praised");
         assertThat(clean(Samples.csv(), "--any-topic"))
                 .contains(removed, frequent)
                 .doesNotContain("<script", "Dropped");
@@ -164,7 +216,7 @@ class CleaningReportPageTest {
         assertThat(matches(page, "(<li data-probability)")).hasSize(1000);
         assertThat(page)
                 .contains("Only the nearest 1,000 are listed")
-                .hasSizeLessThan(800_000)
+                .hasSizeLessThan(1_200_000)
                 .doesNotContain("x".repeat(400));
         assertThat(clean(table.toString(), "--threads=3")).isEqualTo(page);
     }
@@ -176,7 +228,7 @@ class CleaningReportPageTest {
                 .contains(
                         "<b>1</b> kept on request",
                         "<b>1</b> dropped",
-                        "keep-ids.txt<span id=\"options\"> --keep-ids keep-ids-2.txt");
+                        "keep-ids.txt<span id=\"options\" class=\"options\"> --keep-ids keep-ids-2.txt");
     }
 
     @Test
@@ -194,6 +246,14 @@ class CleaningReportPageTest {
         Run run = Run.in(root, "", words.toArray());
         assertThat(run.code()).as(run.err()).isZero();
         return Files.readString(root.resolve("report.html"));
+    }
+
+    /** Runs a command from the page, whose arguments have no spaces, and returns the cleaned table. */
+    private String rerun(String command) throws IOException {
+        Object[] words = command.substring(command.indexOf(" clean ") + 1).split(" ", -1);
+        Run again = Run.in(root, "", words);
+        assertThat(again.code()).as(again.err()).isZero();
+        return Files.readString(root.resolve("out.csv"));
     }
 
     private Browser open() throws IOException, InterruptedException {

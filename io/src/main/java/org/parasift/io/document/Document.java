@@ -106,8 +106,16 @@ public sealed interface Document {
          * @return the site in lower case, or an empty string if it is unknown
          */
         public String templateSite() {
-            String pageUrl = origin.page().map(page -> page.metadata().url()).orElse("");
-            return Site.forTemplates(members(), id, origin.folder(), pageUrl);
+            return Site.forTemplates(members(), id, origin.folder(), pageUrl());
+        }
+
+        /** {@return the article's <code>http</code> or <code>https</code> address, or an empty string if it is unknown} */
+        public String url() {
+            return Site.url(members(), id, pageUrl());
+        }
+
+        private String pageUrl() {
+            return origin.page().map(page -> page.metadata().url()).orElse("");
         }
 
         /** {@return the record's <code>title</code> or <code>headline</code> field, or an empty string} */

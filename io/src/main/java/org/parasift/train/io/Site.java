@@ -66,7 +66,23 @@ public final class Site {
                 .orElse("");
     }
 
-    private static boolean isUrl(String address) {
+    /**
+     * Returns the article's {@code http} or {@code https} address, or an empty string if it is unknown.
+     *
+     * @param pageUrl the URL that the page declares, or an empty string
+     */
+    public static String url(Map<String, String> members, String id, String pageUrl) {
+        Map<String, String> known = fields(members, "");
+        Stream<String> fields = ADDRESSES.stream().map(name -> known.getOrDefault(name, ""));
+        return Stream.concat(fields, Stream.of(id, pageUrl, known.getOrDefault(SOURCE, "")))
+                .map(String::strip)
+                .filter(Site::isUrl)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Returns whether an address starts with {@code http://} or {@code https://} and a host. */
+    public static boolean isUrl(String address) {
         return URL.matcher(address).lookingAt();
     }
 

@@ -1,5 +1,7 @@
 package org.parasift.train.report;
 
+import java.io.IOException;
+import java.io.Writer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -7,6 +9,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
@@ -76,12 +79,16 @@ public final class CleaningReport {
 
     /** Adds an article. Only its own boilerplate counts as removed text, even if the topic filter dropped all of it. */
     public void add(ReportedArticle reported) {
-        add(reported, reported.removingTemplates());
+        add(reported, reported.removingTemplates(), reported.id());
     }
 
-    /** Adds an article whose {@linkplain ReportedArticle#removingTemplates templates} have already been looked up. */
-    public void add(ReportedArticle reported, List<Template> removing) {
-        topic.add(reported);
+    /**
+     * Adds an article whose {@linkplain ReportedArticle#removingTemplates templates} have already been looked up.
+     *
+     * @param url the article's address; the page links to it only if it starts with {@code http://} or {@code https://}
+     */
+    public void add(ReportedArticle reported, List<Template> removing, String url) {
+        topic.add(reported, url);
         removing.forEach(templates::add);
         CleanedArticle article = reported.anyTopic();
         Totals own = new Totals();
@@ -134,11 +141,24 @@ public final class CleaningReport {
      * articles and save their ids for {@code command}, which gets them back.
      */
     public String html(Model model, RerunCommand command) {
-        return model.topicModel()
-                .filter(any -> model.judgesSubject())
-                .map(filter ->
-                        Html.interactivePage(TITLE, "cleaning", view().and("topic", topic.view(filter, command))))
+        return interactiveView(model, command)
+                .map(view -> Html.interactivePage(TITLE, "cleaning", view))
                 .orElseGet(this::html);
+    }
+
+    /** Writes the page of {@link #html(Model, RerunCommand)}, which can be large, without holding it in memory. */
+    public void write(Writer out, Model model, RerunCommand command) throws IOException {
+        Optional<View> view = interactiveView(model, command);
+        if (view.isPresent()) {
+            Html.writeInteractivePage(out, TITLE, "cleaning", view.get());
+        } else {
+            out.write(html());
+        }
+    }
+
+    private Optional<View> interactiveView(Model model, RerunCommand command) {
+        return model.topicModel().filter(any -> model.judgesSubject()).map(filter -> view().and(
+                        "topic", topic.view(filter, command)));
     }
 
     private View view() {

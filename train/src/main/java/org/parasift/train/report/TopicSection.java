@@ -1,15 +1,11 @@
 package org.parasift.train.report;
 
 import java.math.BigDecimal;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
 
@@ -23,24 +19,17 @@ final class TopicSection {
     /** The alternative thresholds, as bin boundaries. */
     private static final List<Integer> THRESHOLDS = List.of(1, 2, 5, 10, 20, 30, 50, 70, 90);
 
-    private static final int MAX_TITLE = 160;
-    private static final int MAX_LEAD = 280;
-    private static final int MAX_ID = 2048;
-
-    /** Shorter paragraphs, such as bylines and dates, are not used as the lead if a longer one exists. */
-    private static final int MIN_LEAD = 60;
-
     private final long[] bins = new long[BINS];
 
     /** The articles in each bin that options keep at any threshold. */
     private final long[] exempt = new long[BINS];
 
-    private final Ranking dropped = new Ranking(1000);
-    private final Ranking review = new Ranking(500);
+    private final ArticleList dropped = new ArticleList(1000, 6_000_000);
+    private final ArticleList review = new ArticleList(500, 2_000_000);
     private long onTopic;
     private long notChecked;
 
-    void add(ReportedArticle article) {
+    void add(ReportedArticle article, String url) {
         Topic topic = article.topic();
         if (topic.probability().isEmpty()) {
             notChecked++;
@@ -50,11 +39,11 @@ final class TopicSection {
         int bin = bin(probability);
         bins[bin]++;
         if (article.isDropped()) {
-            dropped.add(probability, () -> describe(article, probability));
+            dropped.add(article, url, probability);
         } else if (article.cleaned().isRescued() || topic.status() == Topic.Status.OFF_TOPIC) {
             exempt[bin]++;
         } else if (topic.status() == Topic.Status.REVIEW) {
-            review.add(-probability, () -> describe(article, probability));
+            review.add(article, url, -probability);
         } else {
             onTopic++;
         }
@@ -70,11 +59,11 @@ final class TopicSection {
     }
 
     View view(TopicModel model, RerunCommand command) {
-        View droppedList = dropped.view("Dropped articles").and("name", "dropped");
-        View reviewList = review.view("Articles under review").and("name", "review");
+        View droppedList = dropped.view("dropped", "Dropped articles");
+        View reviewList = review.view("review", "Articles under review");
         return View.of("topicName", model.name())
-                .and("dropped", Figures.count(dropped.count))
-                .and("review", Figures.count(review.count))
+                .and("dropped", Figures.count(dropped.count()))
+                .and("review", Figures.count(review.count()))
                 .and("onTopic", Figures.count(onTopic))
                 .unlessZero("exempt", Arrays.stream(exempt).sum())
                 .unlessZero("notChecked", notChecked)
@@ -136,49 +125,14 @@ final class TopicSection {
                     .sum();
             kept.put((double) boundary / BINS, all - below);
         }
-        kept.put(current, all - dropped.count);
+        kept.put(current, all - dropped.count());
         List<View> rows = new ArrayList<>();
         kept.forEach((threshold, count) -> rows.add(View.of("value", plain(threshold))
                 .and("current", threshold == current)
                 .and("default", threshold == current && !custom)
                 .and("kept", Figures.count(count))
-                .and("change", Figures.change(count - all + dropped.count))));
+                .and("change", Figures.change(count - all + dropped.count()))));
         return rows;
-    }
-
-    private static View describe(ReportedArticle article, double probability) {
-        CleanedArticle story = article.anyTopic();
-        List<String> paragraphs = IntStream.range(0, story.verdicts().size())
-                .filter(p -> !story.isRemoved(p)
-                        || story.removedCount() == story.verdicts().size())
-                .mapToObj(p -> story.original().text(p).strip())
-                .toList();
-        String title =
-                article.title().isBlank() ? paragraphs.get(0) : article.title().strip();
-        List<String> body = paragraphs.stream()
-                .filter(text -> !text.equals(title) || text.length() > MAX_TITLE)
-                .toList();
-        boolean hasProse = body.stream().anyMatch(text -> text.length() >= MIN_LEAD);
-        String lead = body.stream()
-                .dropWhile(text -> hasProse && text.length() < MIN_LEAD)
-                .limit(3)
-                .collect(Collectors.joining(" "));
-        // Percent-encoding carries the id exactly; HTML cannot contain every character.
-        String key = article.id().length() > MAX_ID ? "" : URLEncoder.encode(article.id(), StandardCharsets.UTF_8);
-        return View.of("key", key)
-                .and("id", shorten(article.id(), MAX_TITLE))
-                .and("site", shorten(article.site(), MAX_TITLE))
-                .and("title", shorten(title, MAX_TITLE))
-                .and("lead", shorten(lead, MAX_LEAD))
-                .and("exact", Double.toString(probability))
-                .and("probability", Figures.score(Math.floor(1000 * probability) / 1000));
-    }
-
-    private static String shorten(String text, int limit) {
-        if (text.length() <= limit) {
-            return text;
-        }
-        return text.substring(0, Character.isHighSurrogate(text.charAt(limit - 1)) ? limit - 1 : limit) + "…";
     }
 
     private static String plain(double value) {

@@ -9,28 +9,69 @@ const number = value => value.toLocaleString('en');
 const boxes = all('.articles input');
 const file = by('rescue').dataset.file;
 const ticked = new Set(); // percent-encoded ids
+const storageKey = 'parasift-report-' + fingerprint();
 let saved = true;
 
+const selectedThreshold = () => document.querySelector('[name=threshold]:checked');
+const shellQuote = text => "'" + text.replaceAll("'", "'\\''") + "'";
+
+// Ignores case, accents, invisible characters and the shape of apostrophes.
+const fold = text => text.normalize('NFKD').replace(/[\p{M}\p{Cf}]/gu, '').replace(/[‘’]/g, "'").toLowerCase();
+
+// Identifies this report. All local files may share one storage, and the same id can be another article in another report.
+function fingerprint() {
+  const text = by('command').textContent + all('.articles li').map(item => item.dataset.probability).join()
+    + boxes.map(box => box.value).join();
+  let hash = 0;
+  for (let i = 0; i < text.length; i++) hash = Math.imul(hash, 31) + text.charCodeAt(i) | 0;
+  return hash;
+}
+
+// Stores the ticks and the threshold in the browser, and returns whether that is allowed.
+function remember() {
+  try {
+    localStorage.setItem(storageKey, JSON.stringify({ ids: [...ticked], threshold: selectedThreshold().value }));
+    return true;
+  } catch (denied) {
+    return false;
+  }
+}
+
+function recall() {
+  let state;
+  try {
+    state = JSON.parse(localStorage.getItem(storageKey));
+  } catch (denied) {
+    return;
+  }
+  if (!state) return;
+  ticked.clear();
+  state.ids.forEach(id => ticked.add(id));
+  all('[name=threshold]').forEach(radio => { radio.checked = radio.value === state.threshold; });
+  showThreshold(Number(state.threshold));
+}
+
 function update() {
-  const threshold = document.querySelector('[name=threshold]:checked');
+  const threshold = selectedThreshold();
   const onlyThreshold = !ticked.size && !threshold.defaultChecked;
   boxes.forEach(box => { box.checked = ticked.has(box.value); }); // records with the same id are kept together
   by('selection').hidden = !ticked.size;
   by('ticked').textContent = number(ticked.size) + ' ticked';
   all('.save').forEach(button => { button.disabled = !ticked.size; });
   by('save-step').hidden = onlyThreshold;
-  by('options').textContent = (onlyThreshold ? '' : ' --keep-ids ' + file)
+  const options = (ticked.size ? ' --keep-ids ' + file : '')
     + ('default' in threshold.dataset ? '' : ' --topic-threshold ' + threshold.value);
+  all('.options').forEach(span => { span.textContent = options; });
   by('copy').textContent = 'Copy';
 }
 
 function tick(chosen, on) {
   chosen.forEach(box => on ? ticked.add(box.value) : ticked.delete(box.value));
-  saved = !ticked.size;
+  saved = remember() || !ticked.size;
   update();
 }
 
-function selectThreshold(value) {
+function showThreshold(value) {
   by('marker').setAttribute('x', 100 * value + '%');
   by('marker').lastChild.textContent = 'drop ' + value;
   for (const [list, change] of [['dropped', 'kept'], ['review', 'dropped']]) {
@@ -62,18 +103,41 @@ async function copy() {
   }
 }
 
+// Returns a paragraph that quotes the first place where a text has a word, with the words highlighted.
+function excerpt(text, word, words) {
+  const passages = text.match(/.{1,240}(?=\s|$)|.{1,240}/gu);
+  const passage = passages.find(part => fold(part).includes(word)) ?? '';
+  const paragraph = Object.assign(document.createElement('p'), { className: 'excerpt', dir: 'auto', hidden: !passage });
+  for (const token of passage.split(/([\s、。，]+)/)) {
+    const matches = words.some(each => fold(token).includes(each));
+    paragraph.append(matches ? Object.assign(document.createElement('mark'), { textContent: token }) : token);
+  }
+  return paragraph;
+}
+
+// Shows why an article matches, unless its title, site, id or lead already does.
+function explainMatch(item, words) {
+  const visible = fold(all('b, bdi, p', item).map(part => part.textContent).join(' '));
+  const word = words.find(each => !visible.includes(each));
+  if (word) item.querySelector('details').before(excerpt(item.querySelector('blockquote').textContent, word, words));
+}
+
 // Adds search and paging to a list of articles.
 function browse(section) {
-  const fold = text => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
   const items = all('li', section);
-  const texts = items.map(item => fold(all('b, bdi, p', item).map(part => part.textContent).join(' ')));
+  const texts = []; // folded at the first search
+  const text = i => texts[i] ??= fold(all('b, bdi, blockquote', items[i]).map(part => part.textContent).join(' '));
   const search = section.querySelector('[type=search]');
   const more = section.querySelector('.more');
   let limit = PAGE;
   const show = () => {
-    const words = fold(search.value).split(/\s+/);
+    const words = fold(search.value).split(/\s+/).filter(Boolean);
     let matches = 0;
-    items.forEach((item, i) => { item.hidden = !words.every(word => texts[i].includes(word)) || ++matches > limit; });
+    items.forEach((item, i) => { item.hidden = !words.every(word => text(i).includes(word)) || ++matches > limit; });
+    all('.excerpt', section).forEach(old => old.remove());
+    items.filter(item => !item.hidden).forEach(item => explainMatch(item, words));
+    const phrase = /[\p{L}\p{N}]/u.test(search.value) ? shellQuote(search.value.trim()) : 'PHRASE';
+    all('.phrase', section).forEach(span => { span.textContent = phrase; });
     more.hidden = matches <= limit;
     section.querySelector('[role=status]').textContent =
       matches ? 'Showing ' + number(Math.min(limit, matches)) + ' of ' + number(matches) : 'No listed article matches';
@@ -87,9 +151,14 @@ function browse(section) {
 all('.control').forEach(control => { control.hidden = false; });
 all('.listing').filter(section => section.querySelector('li')).forEach(browse);
 boxes.forEach(box => box.addEventListener('change', () => tick([box], box.checked)));
-all('[name=threshold]').forEach(radio => radio.addEventListener('change', () => selectThreshold(Number(radio.value))));
+all('[name=threshold]').forEach(radio => radio.addEventListener('change', () => {
+  remember();
+  showThreshold(Number(radio.value));
+}));
 all('.save').forEach(button => button.addEventListener('click', save));
 by('clear').addEventListener('click', () => tick(boxes, false));
 by('copy').addEventListener('click', copy);
 addEventListener('beforeunload', event => { if (!saved) event.preventDefault(); });
+addEventListener('storage', recall); // the same report in another tab
+recall();
 update();

@@ -183,7 +183,7 @@ public final class CleanCommand extends ArticleCommand {
         outcomes.tell(console, read, skipOffTopic);
         if (report.isWanted()) {
             boolean piped = !writesFiles() || input.names().contains("-");
-            report.write(console, summary.html(read, Rerun.of(spec, replacedInput, piped)));
+            report.write(console, summary, read, Rerun.of(spec, replacedInput, piped));
         }
     }
 

@@ -21,7 +21,7 @@ record CleanedRecord(
     static final CleanedRecord SKIPPED = new CleanedRecord(null, null, () -> new Entry("", ""));
 
     /** What the report needs of an article. */
-    record Reported(ReportedArticle article, List<Template> templates) {}
+    record Reported(ReportedArticle article, List<Template> templates, String url) {}
 
     static CleanedRecord formatted(CleanedArticle result, String line) {
         return new CleanedRecord(result, null, () -> new Entry(line, ""));

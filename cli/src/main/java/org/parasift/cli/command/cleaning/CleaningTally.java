@@ -52,12 +52,13 @@ record CleaningTally(
         if (report != null) {
             Reported reported =
                     Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
-            report.add(reported.article(), reported.templates());
+            report.add(reported.article(), reported.templates(), reported.url());
         }
     }
 
     private Reported reported(Document.Text text, CleanedArticle result) {
         ReportedArticle article = ReportedArticle.of(text, cleaner, result);
-        return new Reported(usesTemplates ? article.at(text.templateSite()) : article, article.removingTemplates());
+        return new Reported(
+                usesTemplates ? article.at(text.templateSite()) : article, article.removingTemplates(), text.url());
     }
 }

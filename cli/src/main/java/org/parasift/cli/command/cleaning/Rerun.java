@@ -26,7 +26,8 @@ final class Rerun {
      * @param piped whether it used standard input or output
      */
     static RerunCommand of(CommandSpec command, boolean inPlace, boolean piped) {
-        List<String> words = new ArrayList<>(List.of("parasift"));
+        List<String> launcher = Launcher.current().words();
+        List<String> words = new ArrayList<>(launcher);
         Iterator<String> arguments =
                 command.root().commandLine().getParseResult().expandedArgs().iterator();
         while (arguments.hasNext()) {
@@ -56,6 +57,6 @@ final class Rerun {
             caveat = "Add the pipes or redirections of your run.";
         }
         boolean customThreshold = command.commandLine().getParseResult().hasMatchedOption("--topic-threshold");
-        return new RerunCommand(tooLong ? "parasift clean …" : line, file, customThreshold, caveat);
+        return new RerunCommand(tooLong ? ShellWords.line(launcher) + " clean …" : line, file, customThreshold, caveat);
     }
 }

@@ -1,14 +1,21 @@
 package org.parasift.cli.command.options;
 
+import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Model;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.ShellWords;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.report.CleaningReport;
+import org.parasift.train.report.RerunCommand;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
@@ -40,6 +47,20 @@ public final class ReportOption {
             AtomicFile.write(file, html);
             console.say("report    " + file);
         }
+    }
+
+    /** Like {@link #write(Console, String)}, and streams the page if it goes to a file. */
+    public void write(Console console, CleaningReport page, Model model, RerunCommand command) throws IOException {
+        if (file == null || instead()) {
+            write(console, page.html(model, command));
+            return;
+        }
+        AtomicFile.write(file, out -> {
+            Writer text = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
+            page.write(text, model, command);
+            text.flush();
+        });
+        console.say("report    " + file);
     }
 
     /** Returns the command line in shell syntax, without machine-specific folders. */

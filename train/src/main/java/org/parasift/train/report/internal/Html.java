@@ -1,6 +1,7 @@
 package org.parasift.train.report.internal;
 
 import com.github.mustachejava.DefaultMustacheFactory;
+import com.github.mustachejava.MustacheException;
 import com.github.mustachejava.reflect.MapObjectHandler;
 import java.io.IOException;
 import java.io.StringReader;
@@ -17,6 +18,9 @@ import org.parasift.train.io.Resources;
 
 /** Renders Mustache templates with {@link #escape}. Triple braces are reserved for markup that Parasift generates. */
 public final class Html {
+    /** Marks the place of the body in a page. An escaped title cannot contain it. */
+    private static final String BODY = "<!-- body -->";
+
     private static final DefaultMustacheFactory TEMPLATES =
             new DefaultMustacheFactory(name -> new StringReader(resource(name))) {
                 @Override
@@ -47,7 +51,32 @@ public final class Html {
 
     /** Renders a template inside a self-contained page, with the style sheet and the script of the same name. */
     public static String interactivePage(String title, String template, Map<String, Object> view) {
-        return page(title, render(template, view), resource(template + ".css"), resource(template + ".js"));
+        StringWriter out = new StringWriter();
+        try {
+            writeInteractivePage(out, title, template, view);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return out.toString();
+    }
+
+    /** Writes an {@linkplain #interactivePage interactive page} without holding it in memory. */
+    public static void writeInteractivePage(Writer out, String title, String template, Map<String, Object> view)
+            throws IOException {
+        String frame = page(title, BODY, resource(template + ".css"), resource(template + ".js"));
+        int body = frame.indexOf(BODY);
+        out.write(frame, 0, body);
+        try {
+            TEMPLATES.compile(template + ".mustache").execute(out, view);
+        } catch (MustacheException | UncheckedIOException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof IOException failedWrite) {
+                    throw failedWrite;
+                }
+            }
+            throw e;
+        }
+        out.write(frame.substring(body + BODY.length()));
     }
 
     private static String page(String title, String body, String extraStyle, String script) {
