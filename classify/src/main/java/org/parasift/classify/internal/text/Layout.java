@@ -17,12 +17,17 @@ public final class Layout {
     private final int[] lineCounts;
     private final boolean[] isTable;
 
+    /** Analyzes an article whose paragraphs are its lines, and joins them by the {@link JoiningRules}. */
+    public Layout(Article source) {
+        this(source, JoiningRules.INSTANCE);
+    }
+
     /** Analyzes an article whose paragraphs are its lines. */
     @SuppressWarnings("ReferenceEquality") // the steps return their argument if they change nothing
-    public Layout(Article source) {
+    public Layout(Article source, LineJoiner joiner) {
         Article lines = normalized(source);
         Article plain = MarkdownText.plain(lines);
-        LineGroups groups = new LineGroups(plain);
+        LineGroups groups = new LineGroups(lines, plain, joiner);
         paragraphOf = new int[groups.first.length];
         lineCounts = new int[paragraphOf.length];
         isTable = new boolean[paragraphOf.length];
