@@ -27,6 +27,7 @@ public final class ArticleCleaner {
     private final ParagraphClassifier classifier;
     private final PhraseRules rules;
     private final double keepAtLeast;
+    private final boolean wholeLines;
 
     /** Tests whether an article with a given title is exempt from the topic filter. */
     private final BiPredicate<Article, String> exempt;
@@ -35,7 +36,9 @@ public final class ArticleCleaner {
             ParagraphClassifier classifier,
             PhraseRules rules,
             double keepAtLeast,
-            BiPredicate<Article, String> exempt) {
+            BiPredicate<Article, String> exempt,
+            boolean wholeLines) {
+        this.wholeLines = wholeLines;
         this.exempt = exempt;
         this.classifier = classifier;
         this.rules = rules;
@@ -60,12 +63,16 @@ public final class ArticleCleaner {
      */
     public static ArticleCleaner of(ParagraphClassifier classifier) {
         return new ArticleCleaner(
-                Objects.requireNonNull(classifier, "classifier"), PhraseRules.NONE, 0, (article, title) -> false);
+                Objects.requireNonNull(classifier, "classifier"),
+                PhraseRules.NONE,
+                0,
+                (article, title) -> false,
+                false);
     }
 
     /**
-     * Cleans plain text or Markdown in which each non-blank line is a paragraph. For HTML, use {@link
-     * #clean(WebPage)}.
+     * Cleans plain text or Markdown in which each non-blank line is a paragraph. The built-in model also handles missing and
+     * misplaced line breaks. For HTML, use {@link #clean(WebPage)}.
      *
      * @param text the whole article; blank text is returned unchanged
      * @return the cleaned text, the removed spans and the outcome
@@ -83,7 +90,7 @@ public final class ArticleCleaner {
     public CleanedArticle clean(Article article) {
         boolean rescued = exempt.test(article, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
-        return new CleanedArticle(article, own, rules.classify(own, article), keepAtLeast, rescued);
+        return new CleanedArticle(article, own, Predictions.of(own, article, rules, wholeLines), keepAtLeast, rescued);
     }
 
     /**
@@ -95,6 +102,11 @@ public final class ArticleCleaner {
      */
     public CleanedArticle clean(WebPage page) {
         return with(own -> own.forPage(page)).clean(page.article());
+    }
+
+    /** {@return a cleaner that removes only complete lines, and never a {@linkplain CleanedArticle#segments() segment} of one} */
+    public ArticleCleaner wholeLines() {
+        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt, true);
     }
 
     /** {@return a cleaner that also removes the headline, standfirst and captions of web pages} */
@@ -119,7 +131,7 @@ public final class ArticleCleaner {
      * @return a cleaner with the new classifier
      */
     public ArticleCleaner with(UnaryOperator<ParagraphClassifier> change) {
-        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast, exempt);
+        return new ArticleCleaner(change.apply(classifier), rules, keepAtLeast, exempt, wholeLines);
     }
 
     /** {@return a cleaner without the topic filter, which removes only boilerplate} */
@@ -168,7 +180,7 @@ public final class ArticleCleaner {
     }
 
     private ArticleCleaner exempting(BiPredicate<Article, String> more) {
-        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt.or(more));
+        return new ArticleCleaner(classifier, rules, keepAtLeast, exempt.or(more), wholeLines);
     }
 
     /**
@@ -199,7 +211,7 @@ public final class ArticleCleaner {
      * @return a cleaner for the article with that title
      */
     public ArticleCleaner withTitle(Supplier<String> title) {
-        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast, exempt);
+        return new ArticleCleaner(classifier.withTitle(title), rules, keepAtLeast, exempt, wholeLines);
     }
 
     /**
@@ -214,7 +226,8 @@ public final class ArticleCleaner {
 
     /**
      * Keeps every paragraph that contains one of the phrases, overriding the model and {@link #drop}. A phrase matches
-     * consecutive whole words, ignoring case and punctuation.
+     * consecutive whole words, ignoring case and punctuation. In a paragraph with several {@linkplain
+     * CleanedArticle#segments() segments}, it applies only to those that contain it.
      *
      * @param phrases the phrases to add
      * @return a cleaner with the additional rules
@@ -222,7 +235,7 @@ public final class ArticleCleaner {
      */
     public ArticleCleaner keep(String... phrases) {
         return new ArticleCleaner(
-                classifier, new PhraseRules(concat(rules.keep, phrases), rules.drop), keepAtLeast, exempt);
+                classifier, new PhraseRules(concat(rules.keep, phrases), rules.drop), keepAtLeast, exempt, wholeLines);
     }
 
     /**
@@ -234,7 +247,7 @@ public final class ArticleCleaner {
      */
     public ArticleCleaner drop(String... phrases) {
         return new ArticleCleaner(
-                classifier, new PhraseRules(rules.keep, concat(rules.drop, phrases)), keepAtLeast, exempt);
+                classifier, new PhraseRules(rules.keep, concat(rules.drop, phrases)), keepAtLeast, exempt, wholeLines);
     }
 
     /**
@@ -249,7 +262,7 @@ public final class ArticleCleaner {
         if (!(fraction >= 0 && fraction <= 1)) {
             throw new IllegalArgumentException("fraction " + fraction + " (expected 0 to 1)");
         }
-        return new ArticleCleaner(classifier, rules, fraction, exempt);
+        return new ArticleCleaner(classifier, rules, fraction, exempt, wholeLines);
     }
 
     /**
@@ -282,7 +295,7 @@ public final class ArticleCleaner {
      * @return a cleaner for articles from that site
      */
     public ArticleCleaner forSite(Supplier<String> site) {
-        return new ArticleCleaner(classifier.forSite(site), rules, keepAtLeast, exempt);
+        return new ArticleCleaner(classifier.forSite(site), rules, keepAtLeast, exempt, wholeLines);
     }
 
     private static List<String> concat(List<String> first, String[] second) {

@@ -21,7 +21,9 @@ public enum Basis {
     /** A line that recurs on the article's site; see {@link SiteTemplates}. */
     TEMPLATE,
     /** None: the text was decoded with the wrong charset, such as UTF-8 read as Latin-1, so it is marked for review. */
-    WRONG_CHARSET;
+    WRONG_CHARSET,
+    /** The score of a part of a line, and the evidence that it is a paragraph of its own; see {@link SegmentModel}. */
+    SEGMENT;
 
     /** {@return whether the model could not read the text, because of its language or its charset} */
     public boolean isUnreadable() {

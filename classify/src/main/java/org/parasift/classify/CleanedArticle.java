@@ -1,60 +1,126 @@
 package org.parasift.classify;
 
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Predictions.Entry;
 import org.parasift.classify.internal.text.ParagraphCuts;
+import org.parasift.classify.internal.text.SegmentCuts;
 import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
 
-/** The result of {@link ArticleCleaner#clean(String)}. Immutable and thread-safe. */
+/**
+ * The result of {@link ArticleCleaner#clean(String)}. Cleaning removes whole paragraphs, and {@linkplain #segments()
+ * segments} of the paragraphs that remain. Immutable and thread-safe.
+ */
 public final class CleanedArticle {
     private final Article original;
     private final ParagraphClassifier classifier;
+    private final Predictions predictions;
+    private final List<List<Entry>> segmentsByParagraph;
     private final List<Verdict> verdicts;
-    private final List<String> rules;
+    private final List<Verdict> segments;
     private final Outcome outcome;
     private final boolean rescued;
     private final @Nullable Topic topic;
     private final String language;
-    private final List<ParagraphCuts.Span> cuts;
+    private final List<Cut> cuts = new ArrayList<>();
+    private final int removedParagraphs;
 
     private @Nullable List<RemovedSpan> removed;
+
+    /** A removed range, and the prediction for the paragraph or segment in it. */
+    private record Cut(ParagraphCuts.Span span, Entry entry) {}
 
     CleanedArticle(
             Article original,
             ParagraphClassifier classifier,
-            PhraseRules.Result result,
+            Predictions predictions,
             double keepAtLeast,
             boolean rescued) {
         this.rescued = rescued;
         this.original = original;
         this.classifier = classifier;
-        this.verdicts = Collections.unmodifiableList(result.verdicts());
-        this.rules = result.reasons();
-        this.outcome = Outcome.of(verdicts, keepAtLeast);
+        this.predictions = predictions;
+        this.segmentsByParagraph = predictions.segmentsByParagraph();
+        this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
+        this.segments = predictions.segments().stream().map(Entry::verdict).toList();
+        this.outcome = Outcome.of(segments, keepAtLeast);
         this.topic = classifier.topic(original).orElse(null);
         this.language = classifier.language(original);
-        this.cuts = ParagraphCuts.spans(original, this::isRemoved);
+        for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
+            cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
+        }
+        this.removedParagraphs = cuts.size();
+        if (segments.size() > verdicts.size()) {
+            IntStream.range(0, verdicts.size()).forEach(paragraph -> cuts.addAll(cutsInside(paragraph)));
+            cuts.sort(Comparator.comparingInt(cut -> cut.span.start()));
+        }
+    }
+
+    private List<Cut> cutsInside(int paragraph) {
+        List<Entry> own = segmentsByParagraph.get(paragraph);
+        if (own.size() == 1) {
+            return List.of();
+        }
+        List<Paragraph> parts =
+                own.stream().map(entry -> entry.verdict().paragraph()).toList();
+        List<ParagraphCuts.Span> spans = SegmentCuts.spans(parts, i -> isRemoved(own.get(i)));
+        List<Entry> dropped = own.stream().filter(this::isRemoved).toList();
+        return IntStream.range(0, spans.size())
+                .mapToObj(i -> new Cut(spans.get(i), dropped.get(i)))
+                .toList();
+    }
+
+    private boolean isRemoved(Entry entry) {
+        return entry.isDropped()
+                && (outcome != Outcome.KEPT_WHOLE || !entry.rule().isEmpty());
     }
 
     /**
-     * Returns whether a paragraph was removed.
+     * Returns whether a paragraph was removed as a whole.
      *
      * @param paragraph the zero-based paragraph index
-     * @return true if it is not part of {@link #text()}
+     * @return true if none of it is part of {@link #text()}
      */
     public boolean isRemoved(int paragraph) {
-        return verdicts.get(paragraph).decision() == Decision.DROP
-                && (outcome != Outcome.KEPT_WHOLE || !rules.get(paragraph).isEmpty());
+        return isRemoved(predictions.paragraphs().get(paragraph));
     }
 
     /** {@return the original text without the removed spans} */
     public String text() {
-        return ParagraphCuts.without(original, cuts);
+        return ParagraphCuts.without(original, cuts.stream().map(Cut::span).toList());
     }
 
-    /** {@return the removed spans in text order, without overlaps; their reasons are computed on the first call} */
+    /**
+     * Returns what remains of a paragraph.
+     *
+     * @param paragraph the zero-based paragraph index
+     * @return its text without removed segments; empty if it was removed as a whole
+     */
+    public String text(int paragraph) {
+        if (isRemoved(paragraph)) {
+            return "";
+        }
+        Paragraph whole = original.paragraphs().get(paragraph);
+        StringBuilder rest = new StringBuilder();
+        int from = whole.start();
+        for (Cut cut : cutsInside(paragraph)) {
+            rest.append(original.text(), from, cut.span.start());
+            from = cut.span.end();
+        }
+        return rest.append(original.text(), from, whole.end()).toString();
+    }
+
+    /**
+     * Lists the removed paragraphs and segments. Several segments may belong to the same paragraph. Their reasons are
+     * computed on the first call.
+     *
+     * @return the removed spans in text order, without overlaps
+     */
     public synchronized List<RemovedSpan> removed() {
         if (removed == null) {
             removed = cuts.stream().map(this::explain).toList();
@@ -62,9 +128,14 @@ public final class CleanedArticle {
         return removed;
     }
 
-    /** {@return the number of removed paragraphs, without computing reasons} */
+    /** {@return the number of paragraphs that were removed as a whole, without computing reasons} */
     public int removedCount() {
-        return cuts.size();
+        return removedParagraphs;
+    }
+
+    /** {@return the number of segments that were removed from the other paragraphs, without computing reasons} */
+    public int removedSegmentCount() {
+        return cuts.size() - removedParagraphs;
     }
 
     /** {@return what happened to the article as a whole} */
@@ -83,7 +154,7 @@ public final class CleanedArticle {
         boolean offTopic = topic == null
                 ? verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT)
                 : topic.status() == Topic.Status.OFF_TOPIC;
-        return offTopic && cuts.size() == verdicts.size();
+        return offTopic && removedParagraphs == verdicts.size();
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */
@@ -107,13 +178,22 @@ public final class CleanedArticle {
     }
 
     /**
+     * Returns the predictions for the segments, with phrase rules applied. Most paragraphs are one segment.
+     *
+     * @return predictions in the form of {@link ParagraphClassifier#classifySegments}
+     */
+    public List<Verdict> segments() {
+        return segments;
+    }
+
+    /**
      * Returns the phrase rule that decided a paragraph.
      *
      * @param paragraph the zero-based paragraph index
      * @return the rule, such as {@code phrase: sign up}, or empty if the model decided
      */
     public Optional<String> rule(int paragraph) {
-        return Optional.of(rules.get(paragraph)).filter(rule -> !rule.isEmpty());
+        return Optional.of(predictions.paragraphs().get(paragraph).rule()).filter(rule -> !rule.isEmpty());
     }
 
     /**
@@ -128,10 +208,17 @@ public final class CleanedArticle {
                 : Optional.empty();
     }
 
-    private RemovedSpan explain(ParagraphCuts.Span cut) {
-        int index = cut.paragraph().index();
-        String text = original.text().substring(cut.start(), cut.end());
-        String reason = rule(index).orElseGet(() -> classifier.removalReason(original, verdicts.get(index)));
-        return new RemovedSpan(verdicts.get(index), cut.start(), cut.end(), text, reason);
+    private RemovedSpan explain(Cut cut) {
+        String text = original.text().substring(cut.span.start(), cut.span.end());
+        return new RemovedSpan(cut.entry.verdict(), cut.span.start(), cut.span.end(), text, reason(cut.entry));
+    }
+
+    private String reason(Entry entry) {
+        if (!entry.rule().isEmpty()) {
+            return entry.rule();
+        }
+        return isRemoved(entry.verdict().paragraph().index())
+                ? classifier.removalReason(original, entry.verdict())
+                : classifier.removalReason(original, entry.index(), entry.verdict());
     }
 }

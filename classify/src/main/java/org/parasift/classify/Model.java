@@ -31,7 +31,18 @@ public final class Model {
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
         this(
                 new ModelParts(
-                        recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null),
+                        recipe,
+                        labels,
+                        link,
+                        scorer,
+                        knowledge,
+                        null,
+                        null,
+                        null,
+                        Set.of(),
+                        SiteTemplates.NONE,
+                        null,
+                        null),
                 ModelMetadata.NONE);
     }
 
@@ -521,6 +532,22 @@ public final class Model {
      */
     public Model withLanguageIdModel(LanguageIdModel identifier) {
         return new Model(parts.with(identifier), metadata);
+    }
+
+    /** {@return the model for missing and misplaced line breaks; if it is empty, only whole lines are removed} */
+    public Optional<SegmentModel> segmentModel() {
+        return Optional.ofNullable(parts.segments());
+    }
+
+    /**
+     * Sets the model that joins broken lines and finds boilerplate inside a line.
+     *
+     * @param segments the segment model
+     * @return a copy
+     * @throws IllegalArgumentException if this is not a news model
+     */
+    public Model withSegmentModel(SegmentModel segments) {
+        return new Model(parts.with(segments), metadata);
     }
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */

@@ -22,6 +22,7 @@ import org.parasift.features.Knowledge;
  * @param omitted the rules of its generation that the model does not use
  * @param templates the site templates that override its decisions
  * @param languageId null if languages are identified by hand-written rules
+ * @param segments null if lines are joined by hand-written rules and never divided
  */
 record ModelParts(
         FeatureRecipe recipe,
@@ -34,7 +35,8 @@ record ModelParts(
         @Nullable MarkupModel otherLanguages,
         Set<FixedRule> omitted,
         SiteTemplates templates,
-        @Nullable LanguageIdModel languageId) {
+        @Nullable LanguageIdModel languageId,
+        @Nullable SegmentModel segments) {
     ModelParts {
         if (otherLanguages != null && !Generation.of(link, scorer).hasLayout()) {
             throw new IllegalArgumentException(
@@ -42,6 +44,9 @@ record ModelParts(
         }
         if (languageId != null && Generation.of(link, scorer) == Generation.GENERAL) {
             throw new IllegalArgumentException("a language identifier requires a news model");
+        }
+        if (segments != null && Generation.of(link, scorer) == Generation.GENERAL) {
+            throw new IllegalArgumentException("a segment model requires a news model");
         }
         labels = List.copyOf(labels);
         if (!labels.equals(List.copyOf(new TreeSet<>(labels)))) {
@@ -92,19 +97,42 @@ record ModelParts(
                 otherLanguages,
                 omitted,
                 templates,
-                languageId);
+                languageId,
+                segments);
     }
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
     ModelParts with(@Nullable TopicFilter other) {
         Scorer rest = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
         return new ModelParts(
-                recipe, labels, link, rest, knowledge, other, tuning, otherLanguages, omitted, templates, languageId);
+                recipe,
+                labels,
+                link,
+                rest,
+                knowledge,
+                other,
+                tuning,
+                otherLanguages,
+                omitted,
+                templates,
+                languageId,
+                segments);
     }
 
     ModelParts with(FineTuning other) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, topic, other, otherLanguages, omitted, templates, languageId);
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                topic,
+                other,
+                otherLanguages,
+                omitted,
+                templates,
+                languageId,
+                segments);
     }
 
     ModelParts with(@Nullable MarkupModel newOtherLanguages, Set<FixedRule> newOmitted) {
@@ -119,16 +147,55 @@ record ModelParts(
                 newOtherLanguages,
                 newOmitted,
                 templates,
-                languageId);
+                languageId,
+                segments);
     }
 
     ModelParts with(SiteTemplates other) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, other, languageId);
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                topic,
+                tuning,
+                otherLanguages,
+                omitted,
+                other,
+                languageId,
+                segments);
     }
 
     ModelParts with(LanguageIdModel other) {
         return new ModelParts(
-                recipe, labels, link, scorer, knowledge, topic, tuning, otherLanguages, omitted, templates, other);
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                topic,
+                tuning,
+                otherLanguages,
+                omitted,
+                templates,
+                other,
+                segments);
+    }
+
+    ModelParts with(SegmentModel other) {
+        return new ModelParts(
+                recipe,
+                labels,
+                link,
+                scorer,
+                knowledge,
+                topic,
+                tuning,
+                otherLanguages,
+                omitted,
+                templates,
+                languageId,
+                other);
     }
 }

@@ -22,6 +22,7 @@ import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
@@ -30,7 +31,7 @@ import org.parasift.features.Knowledge;
 final class ModelSections {
     private static final String[] TAGS = {
         "VECS", "RECP", "LABL", "IDFS", "LEXI", "LINE", "TEXT", "LINR", "TREE", "RUNS", "CTXT", "TOPC", "TOPV", "FINE",
-        "LANG", "LGID", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
+        "LANG", "LGID", "SEGM", "OMIT", "TMPL", "CALI", "POLI", "MANI", "NAME", "GOLD"
     };
 
     private ModelSections() {}
@@ -39,6 +40,7 @@ final class ModelSections {
     static int version(Model model) {
         if (!model.templates().isEmpty()
                 || model.languageIdModel().isPresent()
+                || model.segmentModel().isPresent()
                 || model.otherLanguages()
                         .filter(lines -> lines.formatVersion() == 5)
                         .isPresent()) {
@@ -92,6 +94,7 @@ final class ModelSections {
         out.optional("FINE", model.fineTuning(), FineTuning::write);
         out.optional("LANG", model.otherLanguages(), MarkupModel::writeSections);
         out.optional("LGID", model.languageIdModel().map(LanguageIdModel::detector), LearnedDetector::write);
+        out.optional("SEGM", model.segmentModel().map(SegmentModel::segmenter), Segmenter::write);
         ModelContainer.writeOmitted(model.omittedRules(), out);
         if (!model.templates().isEmpty()) {
             out.section("TMPL", to -> TemplateSection.write(model.templates().list(), to));
@@ -156,6 +159,9 @@ final class ModelSections {
                             .orElse(SiteTemplates.NONE),
                     file.optional("LGID", LearnedDetector::read)
                             .map(LanguageIdModel::new)
+                            .orElse(null),
+                    file.optional("SEGM", Segmenter::read)
+                            .map(SegmentModel::new)
                             .orElse(null));
             Model model = new Model(parts, metadata);
             Analyzer analyzer = model.pipeline().analyzer();

@@ -23,7 +23,7 @@ public enum Outcome {
     /**
      * Derives the outcome from an article's predictions.
      *
-     * @param verdicts one prediction per paragraph
+     * @param verdicts one prediction per paragraph or segment
      * @param keepAtLeast the minimum fraction of characters that must remain
      * @return the outcome
      */

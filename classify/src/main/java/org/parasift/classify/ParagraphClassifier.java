@@ -13,6 +13,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
+import org.parasift.classify.internal.pipeline.ScoredSegment;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
@@ -310,6 +311,53 @@ public final class ParagraphClassifier {
     }
 
     /**
+     * Classifies the segments of an article. A segment is a paragraph, or a part of one if the paragraph lacks line breaks or
+     * has boilerplate attached. Only paragraphs that {@link #classify} does not drop are divided, and at least one of their
+     * segments is kept. The blocks of a web page are not divided, and nothing is unless the model has a {@link SegmentModel}.
+     *
+     * @param article the article
+     * @return at least one prediction per paragraph, in text order; each {@link Verdict#paragraph()} has the offsets of the
+     *     segment, and the index of the paragraph that contains it
+     */
+    public List<Verdict> classifySegments(Article article) {
+        try {
+            return segments(article).stream()
+                    .map(segment -> verdict(segment.row(), segment.span()))
+                    .toList();
+        } catch (OutOfMemoryError e) {
+            analyzers.get().release();
+            throw e;
+        }
+    }
+
+    /**
+     * Explains the predictions of {@link #classifySegments}.
+     *
+     * @param article the article
+     * @return one explanation per segment, in text order
+     */
+    public List<Explanation> explainSegments(Article article) {
+        return segments(article).stream()
+                .map(segment -> segment.row().prediction.explain(verdict(segment.row(), segment.span())))
+                .toList();
+    }
+
+    /**
+     * Puts back the line breaks of a flattened article, without classifying it. Literal breaks such as {@code NEWLINE_CHAR}
+     * become real ones, and a very long line is split at likely paragraph ends, which include most sentence ends.
+     *
+     * @param article the article
+     * @return a new article, or the same one if it has no such lines or the model has no {@link SegmentModel}
+     */
+    public Article restoreLineBreaks(Article article) {
+        return analyzers.get().restoreLineBreaks(article);
+    }
+
+    private List<ScoredSegment> segments(Article article) {
+        return analyzers.get().segments(analyze(article));
+    }
+
+    /**
      * Classifies a single text. A blank text, or one with only unknown words, gets the model's prior and is never dropped.
      *
      * @param text the text, treated as one paragraph
@@ -372,6 +420,14 @@ public final class ParagraphClassifier {
             Segment segment = analyze(article).ofLine(verdict.paragraph().index());
             return RemovalReasons.of(verdict, segment.prediction, model.policy().dropLabel());
         });
+    }
+
+    /** Describes why the segment with an index in {@link #classifySegments} is dropped. */
+    String removalReason(Article article, int segment, Verdict verdict) {
+        SegmentPrediction prediction = segments(article).get(segment).row().prediction;
+        return RemovalReasons.of(verdict.basis())
+                .orElseGet(() ->
+                        RemovalReasons.of(verdict, prediction, model.policy().dropLabel()));
     }
 
     /** Analyzes an article by its markup if it is the text of the configured page, or else by its text. */

@@ -1,19 +1,18 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.parasift.text.Article;
-import org.parasift.text.Paragraph;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 
 /**
- * Overrides the model for paragraphs that contain a phrase. A phrase matches consecutive whole words, ignoring case, Unicode
+ * Overrides the model for paragraphs and segments that contain a phrase. A phrase matches consecutive whole words, ignoring case, Unicode
  * normalization, invisible characters and punctuation. Keep phrases take precedence over drop phrases. Thread-safe.
  */
 final class PhraseRules {
@@ -36,10 +35,22 @@ final class PhraseRules {
     final List<String> drop;
 
     /** A phrase and the hashes of its words. If several match a paragraph, the lowest rank wins. */
-    private record Phrase(boolean keep, String text, int rank, List<Long> words) {}
+    record Phrase(boolean keep, String text, int rank, List<Long> words) {
+        Phrase orBetter(Phrase other) {
+            return other.rank < rank ? other : this;
+        }
 
-    /** The final predictions, and for each the phrase that decided it or an empty string. */
-    record Result(List<Verdict> verdicts, List<String> reasons) {}
+        /** Returns the reason that is reported for a match. */
+        String reason() {
+            return "phrase: " + text;
+        }
+
+        /** Overrides a prediction. The result has probability 1 and any label that fits its decision. */
+        Verdict override(Verdict old, String dropLabel) {
+            Decision decision = keep ? Decision.KEEP : Decision.DROP;
+            return new Verdict(old.paragraph(), label(old, dropLabel, keep), 1, decision, old.probabilities());
+        }
+    }
 
     /** Creates rules from phrases that each contain a word. The first match in list order is reported as the reason. */
     PhraseRules(List<String> keep, List<String> drop) {
@@ -68,8 +79,12 @@ final class PhraseRules {
 
     /** Returns the words of a text as written and, if it may lack spaces, also with the spaces inserted. */
     private static List<Tokens> tokenizations(String text) {
-        String spaced = MISSING_SPACE.matcher(text).replaceAll("$0 ");
+        String spaced = withSpaces(text);
         return spaced.equals(text) ? List.of(tokenize(text)) : List.of(tokenize(text), tokenize(spaced));
+    }
+
+    private static String withSpaces(String text) {
+        return MISSING_SPACE.matcher(text).replaceAll("$0 ");
     }
 
     private static Tokens tokenize(String text) {
@@ -78,60 +93,62 @@ final class PhraseRules {
         return tokens;
     }
 
-    /** Classifies an article and applies the phrases. A match has probability 1 and any label that fits its decision. */
-    Result classify(ParagraphClassifier classifier, Article article) {
-        List<Verdict> verdicts = new ArrayList<>(classifier.classify(article));
-        List<String> reasons = new ArrayList<>(Collections.nCopies(verdicts.size(), ""));
-        deciding(article).forEach((p, phrase) -> {
-            Verdict old = verdicts.get(p);
-            String label = label(old, classifier.model().policy().dropLabel(), phrase.keep);
-            Decision decision = phrase.keep ? Decision.KEEP : Decision.DROP;
-            verdicts.set(p, new Verdict(old.paragraph(), label, 1, decision, old.probabilities()));
-            reasons.set(p, "phrase: " + phrase.text);
-        });
-        return new Result(verdicts, reasons);
+    /** Returns whether there are no phrases. */
+    boolean isEmpty() {
+        return phrases.isEmpty();
     }
 
     /** Returns whether any paragraph contains a phrase. */
     boolean matches(Article article) {
-        return !deciding(article).isEmpty();
+        return article.paragraphs().stream().anyMatch(paragraph -> !winners(List.of(article.text(paragraph)))
+                .isEmpty());
     }
 
-    /** Returns the winning phrase of each paragraph that has one, by paragraph index. */
-    private Map<Integer, Phrase> deciding(Article article) {
-        if (phrases.isEmpty()) {
-            return Map.of();
+    /**
+     * Finds the phrases in the segments of one paragraph. A phrase that crosses a boundary applies to the segments on both
+     * sides.
+     *
+     * @return the winning phrase of each segment that has one, by index
+     */
+    Map<Integer, Phrase> winners(List<String> segments) {
+        Map<Integer, Phrase> winners = new HashMap<>();
+        List<String> spaced = segments.stream().map(PhraseRules::withSpaces).toList();
+        addWinners(segments, winners);
+        if (!spaced.equals(segments)) {
+            addWinners(spaced, winners);
         }
-        Map<Integer, Phrase> found = new HashMap<>();
-        for (int p = 0; p < article.paragraphs().size(); p++) {
-            Paragraph paragraph = article.paragraphs().get(p);
-            for (Tokens tokens : tokenizations(article.text().substring(paragraph.start(), paragraph.end()))) {
-                for (Phrase phrase : phrasesIn(tokens)) {
-                    found.merge(p, phrase, (best, next) -> next.rank < best.rank ? next : best);
+        return winners;
+    }
+
+    private void addWinners(List<String> segments, Map<Integer, Phrase> winners) {
+        LongStream.Builder allWords = LongStream.builder();
+        IntStream.Builder allOwners = IntStream.builder();
+        for (int segment = 0; segment < segments.size(); segment++) {
+            Tokens tokens = tokenize(segments.get(segment));
+            for (int i = 0; i < tokens.size(); i++) {
+                allWords.add(tokens.hash(i));
+                allOwners.add(segment);
+            }
+        }
+        long[] words = allWords.build().toArray();
+        int[] owners = allOwners.build().toArray();
+        for (int i = 0; i < words.length; i++) {
+            for (Phrase phrase : phrases.getOrDefault(words[i], List.of())) {
+                if (occursAt(phrase.words, words, i)) {
+                    for (int segment = owners[i]; segment <= owners[i + phrase.words.size() - 1]; segment++) {
+                        winners.merge(segment, phrase, Phrase::orBetter);
+                    }
                 }
             }
         }
-        return found;
     }
 
-    private List<Phrase> phrasesIn(Tokens tokens) {
-        List<Phrase> found = new ArrayList<>();
-        for (int i = 0; i < tokens.size(); i++) {
-            for (Phrase phrase : phrases.getOrDefault(tokens.hash(i), List.of())) {
-                if (occursAt(phrase.words, tokens, i)) {
-                    found.add(phrase);
-                }
-            }
-        }
-        return found;
-    }
-
-    private static boolean occursAt(List<Long> words, Tokens tokens, int from) {
-        if (words.size() > tokens.size() - from) {
+    private static boolean occursAt(List<Long> phrase, long[] words, int from) {
+        if (phrase.size() > words.length - from) {
             return false;
         }
-        for (int i = 0; i < words.size(); i++) {
-            if (tokens.hash(from + i) != words.get(i)) {
+        for (int i = 0; i < phrase.size(); i++) {
+            if (words[from + i] != phrase.get(i)) {
                 return false;
             }
         }

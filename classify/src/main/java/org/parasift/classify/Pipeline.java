@@ -62,7 +62,8 @@ final class Pipeline {
                 metadata.policy(),
                 topicPolicy(metadata),
                 parts.omitted(),
-                parts.templates().index());
+                parts.templates().index(),
+                Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
     }
 
     private static LanguageDetector languageDetector(ModelParts parts, FeatureExtractor extractor) {

@@ -145,7 +145,7 @@ public final class TemplateLearner {
 
         @Override
         public void add(String site, Article article) {
-            step.accept(site, article, classifier);
+            step.accept(site, classifier.restoreLineBreaks(article), classifier);
         }
 
         @Override

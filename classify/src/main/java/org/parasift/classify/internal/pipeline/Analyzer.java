@@ -1,16 +1,19 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.EnglishCheck;
 import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.pass.PieceDecisions;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleSettings;
 import org.parasift.classify.internal.segment.ArticleTopic;
 import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.segmenter.LineDivider;
 import org.parasift.text.Article;
 
 /**
@@ -24,9 +27,13 @@ public final class Analyzer {
     private final Optional<EnglishCheck> englishCheck;
     private final SegmentTable textTable;
     private final SegmentTable pageTable;
+    private final Optional<SegmentAnalyzer> segmentAnalyzer;
 
     /** The article in {@link #textTable} or the page in {@link #pageTable}, or null if nothing is cached. */
     private @Nullable Object cached;
+
+    /** The segments of the cached article, or null if they have not been computed. */
+    private @Nullable List<ScoredSegment> segments;
 
     public Analyzer(Generation generation, CompiledModel model) {
         this.model = model;
@@ -36,6 +43,11 @@ public final class Analyzer {
         this.textTable =
                 new SegmentTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
         this.pageTable = new SegmentTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
+        this.segmentAnalyzer = model.segmenter()
+                .map(segmenter -> new SegmentAnalyzer(
+                        new LineDivider(segmenter.gaps(), segmenter.margins(), englishCheck.orElseThrow()),
+                        new PieceDecisions(segmenter, model.policy(), scorer),
+                        () -> new Analyzer(generation, model)));
     }
 
     /** Classifies the paragraphs of an article. */
@@ -59,6 +71,24 @@ public final class Analyzer {
             releaseUnlessCached();
         }
         return textTable;
+    }
+
+    /** Returns the segments of the article or page whose table was returned last. The blocks of a page are not divided. */
+    @SuppressWarnings("ReferenceEquality") // there are only two tables
+    public List<ScoredSegment> segments(SegmentTable table) {
+        Article article = Objects.requireNonNull(table.source());
+        if (segmentAnalyzer.isEmpty() || table == pageTable) {
+            return SegmentAnalyzer.wholeLines(article, table);
+        }
+        if (segments == null) {
+            segments = segmentAnalyzer.get().analyze(article, table);
+        }
+        return segments;
+    }
+
+    /** Returns an article with the line breaks that its flattened lines lack, without classifying it. */
+    public Article restoreLineBreaks(Article article) {
+        return segmentAnalyzer.map(own -> own.restoreLineBreaks(article)).orElse(article);
     }
 
     /** Classifies the blocks of a web page. The table has the topic even if the filter is off. */
@@ -93,6 +123,7 @@ public final class Analyzer {
     public void release() {
         discard();
         textTable.reset(ArticleSettings.DEFAULT);
+        segmentAnalyzer.ifPresent(SegmentAnalyzer::release);
     }
 
     /** Most stories are read only for their topic, which saves running the text model. */
@@ -160,6 +191,7 @@ public final class Analyzer {
     /** Discards the cached result, so that the next call analyzes its input even if it is the same. */
     public void discard() {
         cached = null;
+        segments = null;
         pageTable.reset(ArticleSettings.DEFAULT);
     }
 

@@ -7,6 +7,7 @@ import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.score.TextModel;
+import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.topic.TopicClassifier;
 
@@ -22,6 +23,7 @@ import org.parasift.classify.internal.topic.TopicClassifier;
  * @param topicPolicy the thresholds by which the topic filter selects an article's story and removes an off-topic one
  * @param omittedRules the hand-set rules that are switched off
  * @param templates the site templates
+ * @param segmenter joins and divides lines; if empty, lines are joined by rules and never divided
  */
 public record CompiledModel(
         TextModel text,
@@ -32,7 +34,8 @@ public record CompiledModel(
         DecisionPolicy policy,
         DecisionPolicy topicPolicy,
         Set<FixedRule> omittedRules,
-        TemplateIndex templates) {
+        TemplateIndex templates,
+        Optional<Segmenter> segmenter) {
     /** Returns whether a hand-set rule applies. */
     boolean uses(FixedRule rule) {
         return !omittedRules.contains(rule);

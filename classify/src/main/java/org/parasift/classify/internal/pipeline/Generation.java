@@ -32,7 +32,11 @@ import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.segmenter.LearnedJoiner;
+import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.text.JoiningRules;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.text.LineJoiner;
 import org.parasift.classify.internal.text.PlaceColumns;
 
 /**
@@ -85,7 +89,7 @@ public enum Generation {
     /** Creates the passes that classify the text of a scorer. */
     Passes passes(CompiledModel model, TextModelScorer scorer) {
         return new Passes(
-                segmentation(scorer.text()),
+                segmentation(model, scorer.text()),
                 language(model, scorer.text()),
                 new ScoringPass(scorer, model.languageNeutral(), model.language()),
                 topic(model, scorer),
@@ -94,13 +98,27 @@ public enum Generation {
                 templates(model, scorer));
     }
 
-    private Pass segmentation(PreparedText text) {
+    private Pass segmentation(CompiledModel model, PreparedText text) {
         return switch (this) {
             case GENERAL -> new LineSegmentation(text);
             case NEWS_1 -> new LayoutSegmentation(text, LegacyLayout::ofPlainText);
             case NEWS_2 -> new LayoutSegmentation(text, LegacyLayout::ofMarkdown);
-            case NEWS_3, NEWS_4 -> new LayoutSegmentation(text, Layout::new);
+            case NEWS_3, NEWS_4 -> {
+                LineJoiner joiner = joiner(model);
+                yield new LayoutSegmentation(text, article -> new Layout(article, joiner));
+            }
         };
+    }
+
+    private static LineJoiner joiner(CompiledModel model) {
+        if (model.segmenter().isEmpty()) {
+            return JoiningRules.INSTANCE;
+        }
+        Segmenter segmenter = model.segmenter().get();
+        return new LearnedJoiner(
+                segmenter.gaps(),
+                segmenter.joins()::score,
+                model.language().orElseThrow().englishCheck());
     }
 
     private static Pass language(CompiledModel model, PreparedText text) {

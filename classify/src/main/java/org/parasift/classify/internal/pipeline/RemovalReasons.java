@@ -4,10 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.pass.PieceDecisions;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.segment.SegmentPrediction;
 
@@ -19,6 +21,8 @@ public final class RemovalReasons {
 
     /** A specific feature must add this much to the log-odds to be named ahead of a stronger, general one. */
     private static final double NOTABLE = 0.5;
+
+    private static final Set<String> UNINFORMATIVE = Set.of("bias", PieceDecisions.ADJUSTMENT);
 
     private RemovalReasons() {}
 
@@ -53,7 +57,7 @@ public final class RemovalReasons {
         double strongestSpecific = NOTABLE;
         for (Reason reason : explanation.reasons()) {
             double support = sign * reason.contribution();
-            if (support > strongest && !reason.feature().equals("bias")) {
+            if (support > strongest && !UNINFORMATIVE.contains(reason.feature())) {
                 strongest = support;
                 general = general(reason.feature());
             }

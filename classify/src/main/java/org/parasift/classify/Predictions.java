@@ -1,0 +1,83 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.text.Article;
+
+/**
+ * The predictions for an article's paragraphs and segments, with phrase rules applied. The two lists agree: a dropped
+ * paragraph is a single segment, and any other has a segment that is not dropped.
+ */
+record Predictions(List<Entry> paragraphs, List<Entry> segments) {
+    /**
+     * A final prediction.
+     *
+     * @param index its position among the classifier's own predictions
+     * @param rule the phrase rule that decided it, or an empty string
+     */
+    record Entry(int index, Verdict verdict, String rule) {
+        boolean isDropped() {
+            return verdict.decision() == Decision.DROP;
+        }
+
+        private Entry overridden(Phrase phrase, String dropLabel) {
+            return new Entry(index, phrase.override(verdict, dropLabel), phrase.reason());
+        }
+    }
+
+    /** Classifies an article. If {@code wholeLines} is true, each paragraph is one segment. */
+    static Predictions of(ParagraphClassifier classifier, Article article, PhraseRules rules, boolean wholeLines) {
+        List<Entry> paragraphs = entries(classifier.classify(article));
+        Predictions own =
+                new Predictions(paragraphs, wholeLines ? paragraphs : entries(classifier.classifySegments(article)));
+        return rules.isEmpty()
+                ? own
+                : own.overridden(article, rules, classifier.model().policy().dropLabel());
+    }
+
+    private static List<Entry> entries(List<Verdict> verdicts) {
+        List<Entry> entries = new ArrayList<>(verdicts.size());
+        for (Verdict verdict : verdicts) {
+            entries.add(new Entry(entries.size(), verdict, ""));
+        }
+        return entries;
+    }
+
+    /** Returns the segments of each paragraph. */
+    List<List<Entry>> segmentsByParagraph() {
+        List<List<Entry>> groups = new ArrayList<>(paragraphs.size());
+        int first = 0;
+        for (int end = 1; end <= segments.size(); end++) {
+            if (end == segments.size() || segments.get(end).verdict.paragraph().index() > groups.size()) {
+                groups.add(segments.subList(first, end));
+                first = end;
+            }
+        }
+        return groups;
+    }
+
+    private Predictions overridden(Article article, PhraseRules rules, String dropLabel) {
+        List<Entry> newParagraphs = new ArrayList<>();
+        List<Entry> newSegments = new ArrayList<>();
+        for (List<Entry> group : segmentsByParagraph()) {
+            List<Entry> own = new ArrayList<>(group);
+            Map<Integer, Phrase> winners = rules.winners(own.stream()
+                    .map(entry -> article.text(entry.verdict.paragraph()))
+                    .toList());
+            winners.forEach((i, phrase) -> own.set(i, own.get(i).overridden(phrase, dropLabel)));
+            boolean allDropped = own.stream().allMatch(Entry::isDropped);
+            // A drop phrase decides the paragraph only if nothing of it remains.
+            Optional<Phrase> deciding =
+                    winners.values().stream().reduce(Phrase::orBetter).filter(phrase -> phrase.keep() || allDropped);
+            Entry before = paragraphs.get(newParagraphs.size());
+            Entry paragraph =
+                    deciding.map(phrase -> before.overridden(phrase, dropLabel)).orElse(before);
+            newParagraphs.add(paragraph);
+            newSegments.addAll(allDropped ? List.of(paragraph) : own);
+        }
+        return new Predictions(newParagraphs, newSegments);
+    }
+}

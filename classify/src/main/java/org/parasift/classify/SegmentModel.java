@@ -1,0 +1,53 @@
+package org.parasift.classify;
+
+import java.util.Map;
+import org.parasift.classify.internal.segmenter.GapModel;
+import org.parasift.classify.internal.segmenter.Segmenter;
+
+/**
+ * The part of the built-in model that finds missing and misplaced line breaks, and boilerplate inside a line. Immutable
+ * and thread-safe. See {@link ParagraphClassifier#classifySegments} for its results.
+ */
+public final class SegmentModel {
+    private final Segmenter segmenter;
+
+    SegmentModel(Segmenter segmenter) {
+        this.segmenter = segmenter;
+    }
+
+    /**
+     * Assembles the trained parts. {@code parasift train --shipped} calls this; their features are internal.
+     *
+     * @param gaps three scores for the gap between two words
+     * @param joins decides whether a line continues on the next
+     * @param pieces decides whether a part of a line is boilerplate
+     * @param limits the margins {@code break} and {@code divide}, and the thresholds {@code flattened}, {@code attached},
+     *     {@code other-language} and {@code line}
+     * @return the model
+     * @throws IllegalArgumentException if a part does not have the expected features, or a limit is missing
+     */
+    public static SegmentModel of(TextScores gaps, Trees joins, Trees pieces, Map<String, Double> limits) {
+        return new SegmentModel(new Segmenter(
+                new GapModel(gaps.weights()),
+                new Segmenter.Margins(limit(limits, "break"), limit(limits, "divide")),
+                joins.ensemble(),
+                pieces.ensemble(),
+                new Segmenter.Thresholds(
+                        limit(limits, "flattened"),
+                        limit(limits, "attached"),
+                        limit(limits, "other-language"),
+                        limit(limits, "line"))));
+    }
+
+    private static double limit(Map<String, Double> limits, String name) {
+        Double value = limits.get(name);
+        if (value == null) {
+            throw new IllegalArgumentException("no limit '" + name + "' among " + limits.keySet());
+        }
+        return value;
+    }
+
+    Segmenter segmenter() {
+        return segmenter;
+    }
+}

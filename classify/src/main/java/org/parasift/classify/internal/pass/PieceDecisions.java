@@ -1,0 +1,116 @@
+package org.parasift.classify.internal.pass;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.DecisionPolicy;
+import org.parasift.classify.Explanation;
+import org.parasift.classify.Reason;
+import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.score.OutputLayer;
+import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.segment.ArticleTopic;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.segment.SegmentScores;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.PieceFeatures;
+import org.parasift.classify.internal.segmenter.PieceGroups;
+import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.text.Article;
+
+/** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */
+public final class PieceDecisions {
+    /** The name of the contribution of the segmenter's trees in an explanation. */
+    public static final String ADJUSTMENT = "segment:boundaries";
+
+    private final Segmenter segmenter;
+    private final DecisionPolicy policy;
+    private final TextModelScorer textScorer;
+    private final OutputLayer outputLayer;
+
+    public PieceDecisions(Segmenter segmenter, DecisionPolicy policy, TextModelScorer textScorer) {
+        this.segmenter = segmenter;
+        this.policy = policy;
+        this.textScorer = textScorer;
+        this.outputLayer = OutputLayer.logistic(textScorer.model().outputLayer().labels());
+    }
+
+    /**
+     * Replaces predictions and decisions in the table of a restored article.
+     *
+     * @param source the article before it was divided
+     * @param lines the table of that article
+     */
+    public void decide(Article source, PieceGroups groups, SegmentTable restored, SegmentTable lines) {
+        List<Piece> pieces = groups.pieces();
+        double[] spam = new double[pieces.size()];
+        for (int i = 0; i < spam.length; i++) {
+            spam[i] = restored.ofLine(groups.restoredLine(i)).prediction.spamProbability();
+        }
+        PieceFeatures features = new PieceFeatures(
+                source, pieces, spam, line -> lines.ofLine(line).prediction.ownSpamProbability());
+        Segmenter.Thresholds thresholds = segmenter.thresholds();
+        for (int i = 0; i < spam.length; i++) {
+            Piece.Kind kind = pieces.get(i).kind();
+            Segment row = restored.ofLine(groups.restoredLine(i));
+            if (kind == Piece.Kind.LINE || row.basis == Basis.TEMPLATE || row.basis.isUnreadable()) {
+                continue;
+            }
+            if (kind == Piece.Kind.SENTENCE || restored.isOtherLanguage()) {
+                row.decision = decision(row, thresholds.otherLanguage());
+            } else {
+                rescore(row, segmenter.pieces().score(features.row(i)));
+                row.decision =
+                        decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
+            }
+        }
+    }
+
+    private void rescore(Segment row, double logOdds) {
+        SegmentScores scores = new SegmentScores(textScorer);
+        scores.compute(new PieceScorer(outputLayer, row.prediction.scores(), logOdds), row.index);
+        row.prediction.set(scores, ArticleTopic.NONE);
+        row.basis = Basis.SEGMENT;
+    }
+
+    private Decision decision(Segment row, double threshold) {
+        int dropLabel = row.prediction.labels().indexOf(policy.dropLabel());
+        if (dropLabel < 0) {
+            return Decision.KEEP;
+        }
+        double probability = row.prediction.probabilities()[dropLabel];
+        if (probability >= segmenter.thresholds().moved(threshold, policy.drop())) {
+            return Decision.DROP;
+        }
+        return probability >= policy.review() ? Decision.REVIEW : Decision.KEEP;
+    }
+
+    /** Gives the trees' score, and explains it as the score of a paragraph plus one adjustment. */
+    private record PieceScorer(OutputLayer outputLayer, SegmentScores asParagraph, double logOdds)
+            implements SegmentScorer {
+        @Override
+        public boolean score(int segment, double[] into) {
+            into[0] = logOdds;
+            return true;
+        }
+
+        @Override
+        public Basis basis(int segment) {
+            return Basis.SEGMENT;
+        }
+
+        @Override
+        public Explanation explain(Verdict verdict, int segment, int output) {
+            SegmentPrediction prediction = new SegmentPrediction(asParagraph);
+            prediction.set(asParagraph, ArticleTopic.NONE);
+            Explanation own = prediction.explainOwnScore(verdict);
+            List<Reason> reasons = new ArrayList<>(own.reasons());
+            reasons.add(new Reason(ADJUSTMENT, 1, logOdds - own.score()));
+            return new Explanation(verdict, own.label(), own.output(), logOdds, reasons);
+        }
+    }
+}

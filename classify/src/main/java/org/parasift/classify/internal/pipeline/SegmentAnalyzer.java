@@ -1,0 +1,171 @@
+package org.parasift.classify.internal.pipeline;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.Basis;
+import org.parasift.classify.Decision;
+import org.parasift.classify.internal.pass.PieceDecisions;
+import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.segmenter.DividedArticle;
+import org.parasift.classify.internal.segmenter.LineDivider;
+import org.parasift.classify.internal.segmenter.LineDivider.Scope;
+import org.parasift.classify.internal.segmenter.LiteralBreaks;
+import org.parasift.classify.internal.segmenter.Piece;
+import org.parasift.classify.internal.segmenter.PieceGroups;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * Looks for boilerplate inside the lines that an analysis has kept. It divides them, analyzes the article again with each
+ * piece on its own line, and maps the results back. The predictions for whole lines never change. Owned by one thread.
+ */
+final class SegmentAnalyzer {
+    /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
+    private static final double SUSPECTED = 0.5;
+
+    private final LineDivider divider;
+    private final PieceDecisions decisions;
+    private final Supplier<Analyzer> newAnalyzer;
+
+    /** Analyzes restored articles. Most threads never need it. */
+    private @Nullable Analyzer restoredAnalyzer;
+
+    SegmentAnalyzer(LineDivider divider, PieceDecisions decisions, Supplier<Analyzer> newAnalyzer) {
+        this.divider = divider;
+        this.decisions = decisions;
+        this.newAnalyzer = newAnalyzer;
+    }
+
+    /** Returns an article with line breaks for its literal ones, and between the pieces of its flattened lines. */
+    Article restoreLineBreaks(Article article) {
+        DividedArticle literal = LiteralBreaks.divide(article, line -> true);
+        Article lines = literal.isDivided() ? literal.restored() : article;
+        DividedArticle divided = divider.divide(lines, line -> Scope.FLATTENED);
+        return divided.isDivided() ? divided.restored() : lines;
+    }
+
+    /** Returns the segments of an article, given the analysis of its lines. They are valid until the next call. */
+    List<ScoredSegment> analyze(Article article, SegmentTable lines) {
+        DividedArticle literal = LiteralBreaks.divide(article, line -> scope(lines, line) != Scope.NONE);
+        if (literal.isDivided()) {
+            return settle(article, lines, betweenLiteralBreaks(literal, lines));
+        }
+        DividedArticle divided = divider.divide(article, line -> scope(lines, line));
+        return divided.isDivided() ? settle(article, lines, predicted(divided, lines)) : wholeLines(article, lines);
+    }
+
+    /** Returns one segment per line. */
+    static List<ScoredSegment> wholeLines(Article article, SegmentTable lines) {
+        List<ScoredSegment> segments = new ArrayList<>(lines.lines());
+        for (Paragraph line : article.paragraphs()) {
+            segments.add(new ScoredSegment(line, lines.ofLine(line.index())));
+        }
+        return segments;
+    }
+
+    /** Frees the rows of the last restored article. */
+    void release() {
+        if (restoredAnalyzer != null) {
+            restoredAnalyzer.release();
+        }
+    }
+
+    private static Scope scope(SegmentTable lines, int line) {
+        Segment row = lines.ofLine(line);
+        if (row.decision == Decision.DROP || row.basis == Basis.TEMPLATE || lines.isGarbled()) {
+            return Scope.NONE;
+        }
+        boolean isJoined = (line > 0 && lines.ofLine(line - 1).index == row.index)
+                || (line + 1 < lines.lines() && lines.ofLine(line + 1).index == row.index);
+        return isJoined || lines.isOtherLanguage() || row.basis.isUnreadable() ? Scope.FLATTENED : Scope.ATTACHED;
+    }
+
+    private Analyzer restoredAnalyzer() {
+        if (restoredAnalyzer == null) {
+            restoredAnalyzer = newAnalyzer.get();
+        }
+        return restoredAnalyzer;
+    }
+
+    /** The topic has been decided for the article as it was given. */
+    private SegmentTable analyzeRestored(DividedArticle divided, SegmentTable lines) {
+        return restoredAnalyzer().analyze(divided.restored(), lines.settings().withAnyTopic(true));
+    }
+
+    /** Gives the same segments as the article would have with real line breaks. */
+    private List<ScoredSegment> betweenLiteralBreaks(DividedArticle literal, SegmentTable lines) {
+        SegmentTable table = analyzeRestored(literal, lines);
+        PieceGroups groups = new PieceGroups(literal, line -> table.ofLine(line).index);
+        List<ScoredSegment> segments = new ArrayList<>();
+        int shift = 0;
+        int previous = -1;
+        for (ScoredSegment restored : restoredAnalyzer().segments(table)) {
+            Paragraph span = restored.span();
+            Piece piece = literal.pieces().get(span.index());
+            shift = span.index() == previous ? shift : piece.start() - span.start();
+            previous = span.index();
+            Segment row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.row();
+            Paragraph line = literal.source().paragraphs().get(piece.line());
+            segments.add(ScoredSegment.of(line, span.start() + shift, span.end() + shift, row));
+        }
+        return segments;
+    }
+
+    private List<ScoredSegment> predicted(DividedArticle divided, SegmentTable lines) {
+        SegmentTable table = analyzeRestored(divided, lines);
+        PieceGroups groups = new PieceGroups(divided, line -> table.ofLine(line).index);
+        decisions.decide(divided.source(), groups, table, lines);
+        List<ScoredSegment> segments = new ArrayList<>();
+        boolean continuesStory = false;
+        for (int i = 0; i < groups.pieces().size(); i++) {
+            Piece piece = groups.pieces().get(i);
+            Paragraph line = divided.source().paragraphs().get(piece.line());
+            Segment row = table.ofLine(groups.restoredLine(i));
+            // The story sentences of an ordinary paragraph stay together, with the paragraph's prediction.
+            boolean isStory = piece.kind() == Piece.Kind.ATTACHED
+                    && row.decision != Decision.DROP
+                    && row.prediction.spamProbability() < SUSPECTED;
+            int start = piece.start();
+            if (isStory && continuesStory && start > line.start()) {
+                start = segments.remove(segments.size() - 1).span().start();
+            }
+            continuesStory = isStory;
+            boolean followsLine =
+                    isStory || piece.kind() == Piece.Kind.LINE || groups.spansLines(groups.restoredLine(i));
+            segments.add(ScoredSegment.of(line, start, piece.end(), followsLine ? lines.ofLine(line.index()) : row));
+        }
+        return segments;
+    }
+
+    /** Makes the segments agree with their lines: a line that is kept is never removed piece by piece. */
+    private static List<ScoredSegment> settle(Article article, SegmentTable lines, List<ScoredSegment> segments) {
+        List<ScoredSegment> settled = new ArrayList<>(segments.size());
+        int first = 0;
+        for (Paragraph line : article.paragraphs()) {
+            int end = first;
+            while (end < segments.size() && segments.get(end).span().index() == line.index()) {
+                end++;
+            }
+            List<ScoredSegment> own = segments.subList(first, end);
+            Segment row = lines.ofLine(line.index());
+            if (own.size() == 1 || own.stream().allMatch(segment -> segment.row().decision == Decision.DROP)) {
+                settled.add(new ScoredSegment(line, row));
+            } else {
+                own.forEach(segment -> inheritTopicReview(row, segment.row()));
+                settled.addAll(own);
+            }
+            first = end;
+        }
+        return settled;
+    }
+
+    private static void inheritTopicReview(Segment line, Segment piece) {
+        if (line.basis == Basis.SUBJECT && piece.decision == Decision.KEEP) {
+            piece.decision = line.decision;
+            piece.basis = line.basis;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package org.parasift.classify.internal.segmenter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/**
+ * Cuts lines into pieces where the gap model predicts that a line break is missing. In
+ * languages other than English, it cuts long lines at sentence punctuation instead. Owned by one thread.
+ */
+public final class LineDivider {
+    /** A line may be a flattened article if it has this many characters and makes up half of the text. */
+    private static final int FLATTENED_ARTICLE = 300;
+
+    /** A line of this length may hold several paragraphs in any text. */
+    private static final int FLATTENED_PASSAGE = 1500;
+
+    /** In other languages, a shorter word with a full stop may be an abbreviation or an ordinal number. */
+    private static final int SHORTEST_LAST_WORD = 5;
+
+    private final GapModel.Scorer scorer;
+    private final Words words;
+    private final Segmenter.Margins margins;
+    private final EnglishCheck english;
+
+    /** How closely to look at a line. */
+    public enum Scope {
+        /** The line stays whole. */
+        NONE,
+        /** The line is divided if it is long enough to hold several paragraphs. */
+        FLATTENED,
+        /** A shorter line is divided too, if it seems to have boilerplate attached. */
+        ATTACHED
+    }
+
+    public LineDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english) {
+        this.scorer = gaps.scorer();
+        this.words = scorer.words;
+        this.margins = margins;
+        this.english = english;
+    }
+
+    /** Divides the lines of an article, given the scope for the line with each index. */
+    public DividedArticle divide(Article article, IntFunction<Scope> scopes) {
+        List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
+        for (Paragraph line : article.paragraphs()) {
+            pieces.addAll(divide(article.text(), Piece.of(line), scopes.apply(line.index())));
+        }
+        words.release();
+        return new DividedArticle(article, pieces);
+    }
+
+    private List<Piece> divide(String text, Piece whole, Scope scope) {
+        boolean isFlattened = whole.length() >= FLATTENED_PASSAGE
+                || (whole.length() >= FLATTENED_ARTICLE && 2L * whole.length() >= text.length());
+        if (scope == Scope.NONE || (scope == Scope.FLATTENED && !isFlattened)) {
+            return List.of(whole);
+        }
+        words.open(text, whole.start(), whole.end());
+        if (isFlattened) {
+            return isOtherLanguage(text, whole)
+                    ? atSentenceEnds(text, whole)
+                    : atPredictedBreaks(whole, Piece.Kind.FLATTENED);
+        }
+        return hasAttachedBoilerplate() ? atPredictedBreaks(whole, Piece.Kind.ATTACHED) : List.of(whole);
+    }
+
+    private boolean isOtherLanguage(String text, Piece whole) {
+        char[] chars = new char[whole.length()];
+        text.getChars(whole.start(), whole.end(), chars, 0);
+        return english.measure(chars, 0, chars.length).isOther();
+    }
+
+    private boolean hasAttachedBoilerplate() {
+        for (int word = 1; word < words.size(); word++) {
+            if (words.mayStartParagraph(word) && scorer.before(word).boilerplate() >= margins.attached()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<Piece> atPredictedBreaks(Piece whole, Piece.Kind kind) {
+        List<Piece> pieces = new ArrayList<>();
+        int start = whole.start();
+        Gap before = Gap.LINE_END;
+        Gap inside = Gap.NONE;
+        for (int word = 1; word < words.size(); word++) {
+            if (!words.mayStartParagraph(word)) {
+                continue;
+            }
+            Gap gap = scorer.before(word);
+            if (gap.lineBreak() < margins.lineBreak()) {
+                inside = inside.max(gap);
+                continue;
+            }
+            pieces.add(new Piece(whole.line(), start, words.end(word - 1), kind, before, inside, gap));
+            start = words.start(word);
+            before = gap;
+            inside = Gap.NONE;
+        }
+        pieces.add(new Piece(whole.line(), start, whole.end(), kind, before, inside, Gap.LINE_END));
+        return pieces.size() > 1 ? pieces : List.of(whole);
+    }
+
+    private List<Piece> atSentenceEnds(String text, Piece whole) {
+        List<Piece> pieces = new ArrayList<>();
+        int start = whole.start();
+        for (int word = 1; word < words.size(); word++) {
+            int end = words.end(word - 1);
+            boolean isAbbreviation = text.charAt(end - 1) == '.' && end - words.start(word - 1) < SHORTEST_LAST_WORD;
+            if (words.endsSentence(word - 1)
+                    && words.mayStartParagraph(word)
+                    && !words.isLowerCase(word)
+                    && !isAbbreviation) {
+                pieces.add(Piece.unscored(whole.line(), start, end, Piece.Kind.SENTENCE));
+                start = words.start(word);
+            }
+        }
+        pieces.add(Piece.unscored(whole.line(), start, whole.end(), Piece.Kind.SENTENCE));
+        return pieces.size() > 1 ? pieces : List.of(whole);
+    }
+}

@@ -1,0 +1,70 @@
+package org.parasift.classify.internal.segmenter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.parasift.features.text.Chars;
+import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
+
+/** Finds line breaks that an export has spelled out: a backslash and an n, or {@code NEWLINE_CHAR}. */
+public final class LiteralBreaks {
+    private static final String WORD = "NEWLINE_CHAR";
+
+    /** Also matches a Windows line end, and backslashes that were escaped once more. */
+    private static final Pattern MARKER = Pattern.compile("(?:\\\\{1,2}r)?\\\\{1,2}n|" + WORD);
+
+    private LiteralBreaks() {}
+
+    /** Divides the selected lines of an article at their markers. */
+    public static DividedArticle divide(Article article, IntPredicate selected) {
+        boolean used = areUsedIn(article);
+        List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
+        for (Paragraph line : article.paragraphs()) {
+            pieces.addAll(used && selected.test(line.index()) ? split(article.text(), line) : List.of(Piece.of(line)));
+        }
+        return new DividedArticle(article, pieces);
+    }
+
+    /** Returns whether an article has at least as many markers as lines. With fewer, they are part of its content. */
+    private static boolean areUsedIn(Article article) {
+        String text = article.text();
+        return (text.indexOf('\\') >= 0 || text.contains(WORD))
+                && MARKER.matcher(text).results().count()
+                        >= article.paragraphs().size();
+    }
+
+    /** Returns the non-blank texts between the markers of a line, or the whole line if it has fewer than two of them. */
+    private static List<Piece> split(String text, Paragraph line) {
+        List<Piece> pieces = new ArrayList<>();
+        Matcher marker = MARKER.matcher(text).region(line.start(), line.end());
+        int from = line.start();
+        while (marker.find()) {
+            addTrimmed(text, line, from, marker.start(), pieces);
+            from = marker.end();
+        }
+        addTrimmed(text, line, from, line.end(), pieces);
+        return pieces.size() > 1 ? pieces : List.of(Piece.of(line));
+    }
+
+    /** Returns whether the text between two pieces stands for a blank line. */
+    static boolean isBlankLine(String text, int from, int to) {
+        return to - from > 2 && MARKER.matcher(text).region(from, to).results().count() > 1;
+    }
+
+    private static void addTrimmed(String text, Paragraph line, int from, int to, List<Piece> pieces) {
+        int start = from;
+        int end = to;
+        while (start < end && Chars.isSpace(text.charAt(start))) {
+            start++;
+        }
+        while (start < end && Chars.isSpace(text.charAt(end - 1))) {
+            end--;
+        }
+        if (start < end) {
+            pieces.add(Piece.unscored(line.index(), start, end, Piece.Kind.LITERAL));
+        }
+    }
+}

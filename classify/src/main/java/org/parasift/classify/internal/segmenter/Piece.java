@@ -1,0 +1,50 @@
+package org.parasift.classify.internal.segmenter;
+
+import org.parasift.text.Paragraph;
+
+/**
+ * A part of a line, or a line that is not divided.
+ *
+ * @param line the index of the line in the article
+ * @param start the offset in the article's text
+ * @param end the end offset, exclusive
+ * @param kind why the line was divided here
+ * @param before the gap before the piece
+ * @param inside the greatest scores of the gaps within the piece
+ * @param after the gap after the piece
+ */
+public record Piece(int line, int start, int end, Kind kind, Gap before, Gap inside, Gap after) {
+    /** The origin of a piece. */
+    public enum Kind {
+        /** A whole line. */
+        LINE,
+        /** The text between two literal line breaks, such as a backslash and an n. */
+        LITERAL,
+        /** A part of a line that is long enough to hold several paragraphs. */
+        FLATTENED,
+        /** A sentence of such a line in a language other than English. */
+        SENTENCE,
+        /** A part of a shorter line that seems to have boilerplate attached. */
+        ATTACHED
+    }
+
+    /** Returns the piece for a line that is not divided. */
+    static Piece of(Paragraph line) {
+        return unscored(line.index(), line.start(), line.end(), Kind.LINE);
+    }
+
+    /** Returns a piece whose boundaries do not come from the gap model. */
+    static Piece unscored(int line, int start, int end, Kind kind) {
+        return new Piece(line, start, end, kind, Gap.LINE_END, Gap.NONE, Gap.LINE_END);
+    }
+
+    /** Returns the number of characters. */
+    public int length() {
+        return end - start;
+    }
+
+    /** Returns the piece that extends from this one to the end of a later one in the same line. */
+    public Piece through(Piece last) {
+        return new Piece(line, start, last.end, kind, before, inside.max(last.inside), last.after);
+    }
+}

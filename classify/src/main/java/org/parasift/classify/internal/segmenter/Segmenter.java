@@ -1,0 +1,100 @@
+package org.parasift.classify.internal.segmenter;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.ModelWriter;
+import org.parasift.classify.internal.format.TreeSection;
+import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.tree.Ensemble;
+
+/**
+ * The trained parts that find and classify segments. Immutable and thread-safe.
+ *
+ * @param gaps scores the gaps between words
+ * @param joins gives the log-odds that a line break lies inside a paragraph, from {@link JoinFeatures}
+ * @param pieces gives the log-odds that a piece is boilerplate, from {@link PieceFeatures}
+ */
+public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble pieces, Thresholds thresholds) {
+    /**
+     * The scores of a gap from which lines are divided, as log-odds.
+     *
+     * @param lineBreak the score for a line break at which a line is cut
+     * @param attached the score for boilerplate at which a line of ordinary length is divided at all
+     */
+    public record Margins(double lineBreak, double attached) {
+        public Margins {
+            if (!Double.isFinite(lineBreak) || !Double.isFinite(attached)) {
+                throw new IllegalArgumentException(
+                        "segmenter margins " + lineBreak + " and " + attached + " (expected finite numbers)");
+            }
+        }
+    }
+
+    /**
+     * The spam probabilities from which a piece is dropped.
+     *
+     * @param flattened for a piece of a flattened line
+     * @param attached for a piece of an ordinary line
+     * @param otherLanguage for a sentence in a language other than English
+     * @param line the threshold for whole lines that these were chosen with
+     */
+    public record Thresholds(double flattened, double attached, double otherLanguage, double line) {
+        public Thresholds {
+            for (double threshold : new double[] {flattened, attached, otherLanguage, line}) {
+                if (!(threshold >= 0 && threshold <= 1)) {
+                    throw new IllegalArgumentException("segment threshold " + threshold + " (expected 0 to 1)");
+                }
+            }
+        }
+
+        /** Moves one of the thresholds as far, in log-odds, as a user has moved the one for lines. */
+        public double moved(double threshold, double lineThreshold) {
+            if (lineThreshold == line) {
+                return threshold;
+            }
+            double shift = PieceFeatures.logOdds(lineThreshold) - PieceFeatures.logOdds(line);
+            return 1 / (1 + StrictMath.exp(-PieceFeatures.logOdds(threshold) - shift));
+        }
+    }
+
+    public Segmenter {
+        requireColumns(joins, JoinFeatures.NAMES);
+        requireColumns(pieces, PieceFeatures.NAMES);
+    }
+
+    private static void requireColumns(Ensemble trees, List<String> expected) {
+        if (!trees.columns().equals(expected) || trees.outputs() != 1) {
+            throw new IllegalArgumentException("segmenter trees with " + trees.outputs() + " outputs and the columns "
+                    + trees.columns() + " (expected 1 output and " + expected + ")");
+        }
+    }
+
+    /** Writes the contents of the section. */
+    public void write(ModelWriter to) throws IOException {
+        WeightSections.writeWeights(gaps.weights(), Optional.empty(), true, to);
+        to.writeDouble(margins.lineBreak);
+        to.writeDouble(margins.attached);
+        TreeSection.write(joins.nodes(), to);
+        TreeSection.write(pieces.nodes(), to);
+        to.writeDouble(thresholds.flattened);
+        to.writeDouble(thresholds.attached);
+        to.writeDouble(thresholds.otherLanguage);
+        to.writeDouble(thresholds.line);
+    }
+
+    /** Reads the contents of the section. */
+    public static Segmenter read(ModelReader from) {
+        return new Segmenter(
+                new GapModel(WeightSections.readWeights(from, Optional.empty())),
+                new Margins(from.readDouble("margin"), from.readDouble("margin")),
+                new Ensemble(TreeSection.read(from)),
+                new Ensemble(TreeSection.read(from)),
+                new Thresholds(
+                        from.readDouble("threshold"),
+                        from.readDouble("threshold"),
+                        from.readDouble("threshold"),
+                        from.readDouble("threshold")));
+    }
+}

@@ -1,0 +1,244 @@
+package org.parasift.classify.internal.segmenter;
+
+import java.util.Arrays;
+import org.parasift.features.hash.FeatureKeys;
+import org.parasift.features.text.Chars;
+
+/**
+ * The words of a line, with their punctuation. A word ends at whitespace, and where two paragraphs may have been joined
+ * without a space: {@code said.|The}, {@code Images|The}, {@code AFP|The}. Reusable, and owned by one thread.
+ */
+public final class Words {
+    private static final String TERMINATORS = ".!?…。！？।॥؟۔։።။។";
+    private static final String CLOSERS = "\"”’')]»」』";
+    private static final String WIDE_TERMINATORS = "。！？";
+    private static final String OPENERS = "“‘([©•";
+
+    /** A capital letter after one of these continues its word, as in {@code anti-Nato} or {@code O'Neill}. */
+    private static final String CONNECTORS = "-–—/'’‘“([&*_=+$";
+
+    /** A Markdown link is at most this long. */
+    private static final int LONGEST_LINK = 600;
+
+    private static final long HASH_MULTIPLIER = 0x100000001B3L;
+
+    private String text = "";
+    private int size;
+    private int[] starts = new int[64];
+    private int[] ends = new int[64];
+    private long[] hashes = new long[64];
+    private long[] shapes = new long[64];
+    private int[] sentenceStarts = new int[64];
+    private boolean[] insideLinks = new boolean[64];
+
+    /** Whether the next straight quote closes a quotation. */
+    private boolean quoted;
+
+    /** Reads a range of a text. */
+    public void open(String newText, int from, int to) {
+        text = newText;
+        size = 0;
+        quoted = false;
+        int sentenceStart = 0;
+        int linkEnd = from;
+        int at = from;
+        while (at < to) {
+            if (Chars.isSpace(text.charAt(at))) {
+                at++;
+                continue;
+            }
+            reserve();
+            starts[size] = at;
+            sentenceStarts[size] = sentenceStart;
+            insideLinks[size] = at < linkEnd;
+            if (text.charAt(at) == '[' || text.charAt(at) == '*' || text.charAt(at) == '!') {
+                linkEnd = Math.max(linkEnd, linkEnd(at, to));
+            }
+            at = readWord(at, to);
+            ends[size++] = at;
+            sentenceStart = endsSentence(size - 1) ? size : sentenceStart;
+        }
+    }
+
+    /** Drops the reference to the text. */
+    public void release() {
+        text = "";
+        size = 0;
+    }
+
+    private void reserve() {
+        if (size == starts.length) {
+            starts = Arrays.copyOf(starts, 2 * size);
+            ends = Arrays.copyOf(ends, 2 * size);
+            hashes = Arrays.copyOf(hashes, 2 * size);
+            shapes = Arrays.copyOf(shapes, 2 * size);
+            sentenceStarts = Arrays.copyOf(sentenceStarts, 2 * size);
+            insideLinks = Arrays.copyOf(insideLinks, 2 * size);
+        }
+    }
+
+    /** Returns the end of the Markdown link that starts in a word, or 0. */
+    private int linkEnd(int from, int to) {
+        int limit = Math.min(to, from + LONGEST_LINK);
+        int open = from;
+        while (open < limit && (text.charAt(open) == '*' || text.charAt(open) == '!')) {
+            open++;
+        }
+        if (open == limit || text.charAt(open) != '[') {
+            return 0;
+        }
+        int close = find(']', open, limit);
+        return close + 1 < limit && text.charAt(close + 1) == '(' ? find(')', close, limit) + 1 : 0;
+    }
+
+    private int find(char wanted, int from, int to) {
+        int at = from;
+        while (at < to && text.charAt(at) != wanted) {
+            at++;
+        }
+        return at;
+    }
+
+    /**
+     * Hashes a word and its shape, and returns its end. The shape consists of the first two and the last three runs of
+     * capitals, small letters, digits or one other character: {@code "Monday,"} has {@code "A} and {@code a,"}.
+     */
+    private int readWord(int from, int to) {
+        long hash = 0;
+        long firstRuns = 0;
+        long lastRuns = 0;
+        char run = 0;
+        boolean isAddress = false;
+        int at = from;
+        for (; at < to; at++) {
+            char c = text.charAt(at);
+            char type = c >= 'a' && c <= 'z' ? 'a' : typeOf(c);
+            // Most characters continue a run of small letters, and need no further test.
+            if (type != 'a' || run != 'a') {
+                if (type == ' ' || (at > from && !isAddress && startsWord(at, type, run, to))) {
+                    break;
+                }
+                // user@Host      #SomeTag      example.org/SomePage
+                isAddress |= c == '@' || c == '#' || (c == '/' && (run == ':' || (char) (lastRuns >>> 16) == '.'));
+                quoted ^= c == '"';
+                if (type != run) {
+                    firstRuns = firstRuns >>> 16 == 0 ? firstRuns << 16 | type : firstRuns;
+                    lastRuns = lastRuns << 16 | type;
+                    run = type;
+                }
+            }
+            hash = hash * HASH_MULTIPLIER + (type == 'a' || type == 'A' ? c : type);
+        }
+        hashes[size] = hash;
+        shapes[size] = FeatureKeys.mix(FeatureKeys.mix(0, firstRuns), lastRuns & 0xFFFF_FFFF_FFFFL);
+        return at;
+    }
+
+    /** Maps all characters of a class to one of them. Curly quotes become straight ones. */
+    private static char typeOf(char c) {
+        if (Chars.isLetter(c)) {
+            return Chars.isUpper(c) ? 'A' : 'a';
+        }
+        if (Chars.isSpace(c)) {
+            return ' ';
+        }
+        if (Chars.isDigit(c)) {
+            return '0';
+        }
+        return switch (c) {
+            case '“', '”' -> '"';
+            case '‘', '’' -> '\'';
+            default -> c;
+        };
+    }
+
+    /** Returns whether a character that follows no space may begin a paragraph. */
+    private boolean startsWord(int at, char type, char previousType, int to) {
+        char c = text.charAt(at);
+        char previous = text.charAt(at - 1);
+        char next = at + 1 < to ? text.charAt(at + 1) : ' ';
+        // 。|他      。”|他
+        if (previous > 0x2000 && CLOSERS.indexOf(c) < 0 && endsWith(WIDE_TERMINATORS, starts[size], at)) {
+            return true;
+        }
+        // said.|“We      2024|©
+        if (type != 'A') {
+            boolean opens = type != 'a' && (OPENERS.indexOf(c) >= 0 || (c == '"' && !quoted));
+            return opens && CONNECTORS.indexOf(previous) < 0 && previous != ']' && !Chars.isLower(next);
+        }
+        // AFP|The      but not: NGOs
+        if (previousType == 'A') {
+            return at - starts[size] > 1 && Chars.isLower(next) && next != 's';
+        }
+        // said.|The      said."|The      but not: "The      U.S.
+        boolean isInitial = previous == '.' && next == '.';
+        boolean followsOpeningQuote = previous == '"' && (quoted || at - starts[size] == 1);
+        return CONNECTORS.indexOf(previous) < 0 && !isInitial && !followsOpeningQuote;
+    }
+
+    private boolean endsWith(String marks, int from, int to) {
+        int last = to - 1;
+        while (last > from && to - last < 4 && CLOSERS.indexOf(text.charAt(last)) >= 0) {
+            last--;
+        }
+        return marks.indexOf(text.charAt(last)) >= 0;
+    }
+
+    /** Returns the number of words. */
+    public int size() {
+        return size;
+    }
+
+    /** Returns the offset of a word in the text. */
+    public int start(int word) {
+        return starts[word];
+    }
+
+    /** Returns the end of a word, exclusive. */
+    public int end(int word) {
+        return ends[word];
+    }
+
+    /** Returns the hash of a word, with all digits alike, or 0 if there is no such word. */
+    long hash(int word) {
+        return word < 0 || word >= size ? 0 : hashes[word];
+    }
+
+    /** Returns the hash of a word's shape, or 0 if there is no such word. */
+    long shape(int word) {
+        return word < 0 || word >= size ? 0 : shapes[word];
+    }
+
+    /** Returns the first word after the last sentence punctuation that precedes a word. */
+    int sentenceStart(int word) {
+        return sentenceStarts[word];
+    }
+
+    /** Returns the number of spaces before a word other than the first: 0, 1, or 2 for any more. */
+    int spacesBefore(int word) {
+        return Math.min(2, starts[word] - ends[word - 1]);
+    }
+
+    /** Returns whether a word ends with sentence punctuation, in any script. Abbreviations do too. */
+    public boolean endsSentence(int word) {
+        char last = text.charAt(ends[word] - 1);
+        return !Chars.isLetter(last) && endsWith(TERMINATORS, starts[word], ends[word]);
+    }
+
+    /** Returns whether a word starts with a small letter. */
+    boolean isLowerCase(int word) {
+        return Chars.isLower(text.charAt(starts[word]));
+    }
+
+    /** Returns whether a paragraph could begin with a word other than the first. Most small letters rule that out. */
+    public boolean mayStartParagraph(int word) {
+        if (insideLinks[word]) {
+            return false;
+        }
+        if (isLowerCase(word)) {
+            return endsSentence(word - 1) || spacesBefore(word) > 1;
+        }
+        char first = text.charAt(starts[word]);
+        return first != ',' && first != ';' && first != ')' && first != '.';
+    }
+}

@@ -1,0 +1,13 @@
+/**
+ * Finds where paragraphs begin and end in text whose line breaks are missing or misplaced. Internal: may change in any
+ * release.
+ *
+ * <p>Start with {@code Segmenter}, which holds the trained parts. {@code Words} and {@code GapFeatures} describe the gap
+ * between two words, and {@code GapModel} scores it. {@code LearnedJoiner} uses these scores to join broken lines, and
+ * {@code LineDivider} to cut lines into the pieces of a {@code DividedArticle}. {@code PieceFeatures} are the inputs of
+ * the trees that decide which pieces are boilerplate.
+ */
+@NullMarked
+package org.parasift.classify.internal.segmenter;
+
+import org.jspecify.annotations.NullMarked;
