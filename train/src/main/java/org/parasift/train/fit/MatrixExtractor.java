@@ -3,7 +3,7 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureFamily;
@@ -84,14 +84,12 @@ final class MatrixExtractor {
         return join(labels, label, group, start, parts);
     }
 
-    /** Extracts the keys of each row's text, as {@link TextScoreFitter#ofKeys} describes. */
-    static FeatureMatrix ofKeys(List<Example> examples, List<String> labels, Function<String, long[]> keys) {
-        int[] label =
-                examples.stream().mapToInt(row -> labels.indexOf(row.label())).toArray();
-        int[] start = new int[examples.size() + 1];
+    /** Collects the keys of the row with each index, as {@link TextScoreFitter#ofKeys} describes. */
+    static FeatureMatrix ofKeys(List<String> labels, int[] label, IntFunction<long[]> keys) {
+        int[] start = new int[label.length + 1];
         Part all = new Part();
         for (int r = 0; r < label.length; r++) {
-            all.addNormalized(keys.apply(examples.get(r).text()));
+            all.addNormalized(keys.apply(r));
             start[r + 1] = all.size;
         }
         return join(labels, label, IntStream.range(0, label.length).toArray(), start, new Part[] {all});

@@ -3,8 +3,11 @@ package org.parasift.train.fit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.parasift.classify.Link;
 import org.parasift.classify.TextScores;
+import org.parasift.classify.internal.weights.LinearWeights;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.train.corpus.Example;
 
@@ -18,6 +21,8 @@ public final class TextScoreFitter {
     /** Regularized, since most words of a few thousand articles occur in one or two of them. */
     static final TrainerSpec ARTICLES =
             new TrainerSpec.LibLinear(TrainerSpec.LibLinear.Loss.LOGISTIC, 1.5, 0.01, false);
+
+    private static final List<String> BINARY = List.of("negative", "positive");
 
     private final String name;
     private final FeatureMatrix rows;
@@ -73,8 +78,30 @@ public final class TextScoreFitter {
             Function<String, long[]> keys,
             int maxFeatures,
             TrainerSpec trainer) {
-        FeatureMatrix rows = MatrixExtractor.ofKeys(examples, labels, keys).mostFrequentColumns(maxFeatures);
+        int[] label =
+                examples.stream().mapToInt(row -> labels.indexOf(row.label())).toArray();
+        FeatureMatrix rows = MatrixExtractor.ofKeys(
+                        labels, label, row -> keys.apply(examples.get(row).text()))
+                .mostFrequentColumns(maxFeatures);
         return new TextScoreFitter(name, rows.weighing(weight.clone()), trainer, false);
+    }
+
+    /**
+     * Creates a fitter as {@link #ofKeys} does, for rows that are given as their keys. The arrays are sorted in place. Call
+     * {@link #labelled} before fitting. Internal to Parasift.
+     */
+    public static TextScoreFitter ofKeyRows(List<long[]> keys, float[] weight, int maxFeatures, TrainerSpec trainer) {
+        FeatureMatrix rows =
+                MatrixExtractor.ofKeys(BINARY, new int[keys.size()], keys::get).mostFrequentColumns(maxFeatures);
+        return new TextScoreFitter("", rows.weighing(weight.clone()), trainer, false);
+    }
+
+    /** Returns a fitter for the same rows, whose score favours those with the selected indexes. Internal to Parasift. */
+    public TextScoreFitter labelled(String otherName, IntPredicate isPositive) {
+        int[] label = IntStream.range(0, size())
+                .map(row -> isPositive.test(row) ? 1 : 0)
+                .toArray();
+        return new TextScoreFitter(otherName, rows.labelled(BINARY, label), trainer, articles);
     }
 
     /** {@return the number of rows} */
@@ -124,6 +151,20 @@ public final class TextScoreFitter {
 
     /** Combines trained scores into one weight table, omitting features whose weights are all zero. */
     public static TextScores together(List<Score> scores) {
+        List<String> names = scores.stream().map(score -> score.name).toList();
+        return combine(scores, (bias, keys, weights) -> TextScores.of(names, bias, keys, weights));
+    }
+
+    /** Returns the table inside the result of {@link #together}. Internal to Parasift. */
+    public static LinearWeights weights(List<Score> scores) {
+        return combine(scores, LinearWeights::sorted);
+    }
+
+    private interface TableFactory<T> {
+        T of(double[] bias, long[] keys, double[] weights);
+    }
+
+    private static <T> T combine(List<Score> scores, TableFactory<T> factory) {
         KeyNumbers nonZero = new KeyNumbers();
         for (Score score : scores) {
             for (int i = 0; i < score.keys.length; i++) {
@@ -147,6 +188,6 @@ public final class TextScoreFitter {
             }
         }
         double[] bias = scores.stream().mapToDouble(score -> score.bias).toArray();
-        return TextScores.of(scores.stream().map(score -> score.name).toList(), bias, keys, weights);
+        return factory.of(bias, keys, weights);
     }
 }

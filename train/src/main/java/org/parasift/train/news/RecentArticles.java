@@ -18,6 +18,7 @@ import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.corpus.Sure;
 import org.parasift.train.markup.JsonLines;
 
 /**
@@ -65,6 +66,28 @@ public record RecentArticles(
     /** {@return the registered domains of the test set, which nothing may be trained on} */
     public Set<String> testSites() {
         return sites(test);
+    }
+
+    /** Reads all articles of the file, without labels, except those that resemble the test set. */
+    List<RawArticle> allButTest(Path folder) throws IOException {
+        List<Example> firstLines = new ArrayList<>();
+        JsonLines.read(folder.resolve(FILE), List.of("id", "site", "text"), new HashMap<>(), (json, line) -> {
+            Article article = ParagraphSplitter.split(
+                    json.path("id").asText(), json.path("text").asText());
+            if (!article.paragraphs().isEmpty()) {
+                firstLines.add(new Example(
+                        article,
+                        0,
+                        "",
+                        "",
+                        Sure.NO,
+                        NewsData.domain(json.path("site").asText()),
+                        line));
+            }
+        });
+        return without(test, firstLines).stream()
+                .map(row -> new RawArticle(row.article(), row.site(), "", ""))
+                .toList();
     }
 
     private static Set<String> sites(List<Example> rows) {

@@ -1,0 +1,90 @@
+package org.parasift.train.news;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.parasift.classify.LanguageIdModel;
+import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.train.corpus.Example;
+import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.segments.BrokenPages;
+import org.parasift.train.news.internal.segments.LabelledLines;
+import org.parasift.train.news.internal.segments.SegmentData;
+
+/** Selects the texts that train the segmenter. None is from a site of the blind test set. */
+final class SegmentDataReader {
+    /** An unlabelled article with fewer lines, or with a longer one, may itself lack line breaks. */
+    private static final int MIN_LINES = 4;
+
+    private static final int MAX_LINE_LENGTH = 1200;
+
+    private SegmentDataReader() {}
+
+    static SegmentData read(
+            Path folder, LabelFiles labels, NewsFolds folds, LanguageIdModel identifier, Settings settings)
+            throws IOException {
+        NewsData data = folds.data();
+        RecentArticles recent = RecentArticles.read(folder, labels);
+        Set<String> representative = data.labelled().stream()
+                .filter(row -> !data.isChosen(row))
+                .map(row -> row.article().id())
+                .collect(Collectors.toSet());
+        List<Example> pages = data.pages().stream()
+                .filter(row -> !NewsData.isWebPage(row) && !WrittenTexts.isWritten(row))
+                .toList();
+        List<RawArticle> raw = NewsData.everyNth(data.raw(), 0, settings.integer("segments.unlabelled-interval"));
+        Set<String> labelled = new HashSet<>(Example.byArticle(data.labelled()).keySet());
+        List<LabelledLines> unlabelled = Stream.concat(raw.stream(), recent.allButTest(folder).stream())
+                .filter(one -> !labelled.contains(one.article().id()))
+                .map(one -> LabelledLines.unlabelled(one.article(), one.site()))
+                .filter(SegmentDataReader::hasLineBreaks)
+                .filter(one ->
+                        identifier.identify(String.join("\n", one.texts())).equals(LanguageDetector.ENGLISH))
+                .toList();
+        return new SegmentData(
+                articles(data.labelled()),
+                articles(pages),
+                unlabelled,
+                brokenPages(folder, recent.testSites()),
+                representative,
+                folds::foldOfSite);
+    }
+
+    private static List<LabelledLines> articles(List<Example> rows) {
+        return Example.byArticle(rows).values().stream().map(LabelledLines::of).toList();
+    }
+
+    private static boolean hasLineBreaks(LabelledLines article) {
+        return article.texts().size() >= MIN_LINES
+                && article.texts().stream().allMatch(text -> text.length() <= MAX_LINE_LENGTH);
+    }
+
+    private static List<LabelledLines> brokenPages(Path folder, Set<String> testSites) throws IOException {
+        List<JsonNode> records = new ArrayList<>();
+        for (String name : NewsDataReader.WEB_PAGES) {
+            JsonLines.read(folder.resolve(name), List.of(), new HashMap<>(), (page, line) -> records.add(page));
+        }
+        return records.parallelStream()
+                .filter(page -> page.path("language").asText().equals(LanguageDetector.ENGLISH))
+                .filter(page -> !testSites.contains(site(page)))
+                .flatMap(page ->
+                        BrokenPages.of(
+                                page.path("id").asText(),
+                                site(page),
+                                page.path("html").asText())
+                                .stream())
+                .toList();
+    }
+
+    private static String site(JsonNode page) {
+        return NewsData.domain(page.path("site").asText());
+    }
+}

@@ -1,0 +1,61 @@
+package org.parasift.train.news.internal.segments;
+
+import java.util.BitSet;
+import org.parasift.text.Article;
+import org.parasift.text.ParagraphSplitter;
+import org.parasift.train.news.internal.segments.LabelledLines.Label;
+
+/** An article as a scraper saved it, with the label of each character and the true starts of its paragraphs. */
+public final class Scrape {
+    private final StringBuilder text = new StringBuilder();
+    private final BitSet story = new BitSet();
+    private final BitSet spam = new BitSet();
+    private final BitSet paragraphStarts = new BitSet();
+
+    /** Appends a paragraph. */
+    public void addParagraph(String paragraph, Label label) {
+        int start = text.length();
+        text.append(paragraph);
+        paragraphStarts.set(start);
+        story.set(start, text.length(), label == Label.STORY);
+        spam.set(start, text.length(), label == Label.SPAM);
+    }
+
+    /** Appends the text between two paragraphs, which has no label. */
+    void addSeparator(String separator) {
+        text.append(separator);
+    }
+
+    /** Returns the text, split at its line breaks. */
+    public Article article() {
+        return ParagraphSplitter.split("", text.toString());
+    }
+
+    /** Returns whether a true paragraph starts at an offset. */
+    public boolean startsParagraph(int offset) {
+        return paragraphStarts.get(offset);
+    }
+
+    /** Returns the label of a character. */
+    public Label labelAt(int offset) {
+        if (story.get(offset)) {
+            return Label.STORY;
+        }
+        return spam.get(offset) ? Label.SPAM : Label.UNKNOWN;
+    }
+
+    /** Counts the characters of story text in a range. */
+    public int storyChars(int from, int to) {
+        return story.get(from, to).cardinality();
+    }
+
+    /** Counts the characters of boilerplate in a range. */
+    public int spamChars(int from, int to) {
+        return spam.get(from, to).cardinality();
+    }
+
+    /** Returns the number of characters. */
+    public int length() {
+        return text.length();
+    }
+}

@@ -1,0 +1,27 @@
+package org.parasift.train.news.internal.segments;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+
+/**
+ * The English texts that train the segmenter.
+ *
+ * @param articles labelled articles
+ * @param pages labelled whole pages
+ * @param unlabelled further articles, whose line breaks are all that is known
+ * @param brokenPages web pages with a line break around every link
+ * @param representative the ids of the articles that were selected at random
+ * @param foldOfSite gives the fold whose text model has not seen a site
+ */
+public record SegmentData(
+        List<LabelledLines> articles,
+        List<LabelledLines> pages,
+        List<LabelledLines> unlabelled,
+        List<LabelledLines> brokenPages,
+        Set<String> representative,
+        ToIntFunction<String> foldOfSite) {
+    int foldOf(LabelledLines article) {
+        return foldOfSite.applyAsInt(article.site());
+    }
+}
