@@ -34,7 +34,12 @@ final class DeclaredMetadata {
     private static final Pattern ARTICLE_TYPE =
             Pattern.compile("(Article|BlogPosting|Report|(?<!Claim|Media|User|Employer)Review)\"");
     private static final Pattern URL_VARIATION = Pattern.compile("^(https?:)?//(www\\.)?|/?#.*|/$");
+    private static final String SEGMENT_END = "(\\.[a-z]+){0,2}([/?;]|$)";
+    private static final Pattern PARAMETER = Pattern.compile("[?&](?!utm_|page=)([^?&=]++)=([^&]*+)");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
+
+    /** One story may have a headline for readers and another for search engines. */
+    private static final int MAX_HEADLINES = 2;
 
     /** The values of each meta tag by its lower-case name; other elements are in angle brackets. */
     private final Map<String, Set<String>> tags = new HashMap<>();
@@ -161,35 +166,59 @@ final class DeclaredMetadata {
         return text(article().path("headline"));
     }
 
+    /** Returns the longest body of the items that describe the page. A theme and a plug-in often declare one item each. */
     String body() {
-        JsonNode body = article().path("articleBody");
+        // The posts of a live blog share the page's address too, but each has only a part of the story.
+        boolean hasPosts = articles.stream()
+                        .filter(this::hasSameAddress)
+                        .map(item -> text(item.path("headline")))
+                        .distinct()
+                        .count()
+                > MAX_HEADLINES;
+        return articles.stream()
+                .filter(item -> item.has("articleBody") && match(item) >= 0)
+                .filter(item -> hasSameHeadline(item) || (!hasPosts && hasSameAddress(item)))
+                .map(DeclaredMetadata::body)
+                .max(Comparator.comparingInt(String::length))
+                .orElse("");
+    }
+
+    private static String body(JsonNode item) {
+        JsonNode body = item.path("articleBody");
         return body.isArray()
                 ? JsonValues.of(body).map(JsonNode::asText).collect(Collectors.joining("\n"))
                 : body.asText("");
     }
 
+    /** Returns whether an item's headline, if any, is the page's. A related story may have no URL, but has its own headline. */
+    private boolean hasSameHeadline(JsonNode item) {
+        String headline = text(item.path("headline"));
+        return headline.isEmpty() || headline.equalsIgnoreCase(headline()) || isTitle(headline);
+    }
+
+    /** Returns whether an item has the address of the page or of the best match. Any story may use the home page as a placeholder. */
+    private boolean hasSameAddress(JsonNode item) {
+        return addresses(item).stream()
+                .filter(own -> own.contains("/"))
+                .anyMatch(own -> own.equals(pageUrl()) || addresses(article()).contains(own));
+    }
+
     /** Returns the item that best matches the page, or the first in a tie. Call it after the last {@link #visit}. */
     private JsonNode article() {
         if (article == null) {
-            String url = comparable(first(tag("<canonical>", "og:url"), address.contains("://") ? address : ""));
-            String titles = tag("og:title") + "\n" + tag("<title>");
             article = articles.stream()
-                    .filter(item -> match(item, url, titles) >= 0)
-                    .max(Comparator.comparingInt(item -> match(item, url, titles)))
+                    .filter(item -> match(item) >= 0)
+                    .max(Comparator.comparingInt(this::match))
                     .orElse(MissingNode.getInstance());
         }
         return article;
     }
 
     /** Scores the evidence that an item describes this page; negative if it describes another. */
-    private int match(JsonNode item, String url, String titles) {
-        List<String> urls = Stream.concat(
-                        Stream.of(urls(item)), Stream.of(text(item.path("@id"))).filter(id -> id.contains("://")))
-                .map(this::comparable)
-                .filter(own -> !own.isEmpty())
-                .toList();
-        String headline = text(item.path("headline"));
-        boolean titled = !headline.isEmpty() && titles.contains(headline);
+    private int match(JsonNode item) {
+        String url = pageUrl();
+        List<String> urls = addresses(item);
+        boolean titled = isTitle(text(item.path("headline")));
         if (!url.isEmpty() && !urls.isEmpty() && !titled && urls.stream().noneMatch(own -> isSamePage(own, url))) {
             return -1;
         }
@@ -200,10 +229,45 @@ final class DeclaredMetadata {
                 + (item.has("mainEntityOfPage") ? 1 : 0);
     }
 
-    /** Allows for the other addresses of one page: another host, a query, or the site's home page as a placeholder. */
+    private boolean isTitle(String headline) {
+        return !headline.isEmpty()
+                && (tag("og:title").contains(headline) || tag("<title>").contains(headline));
+    }
+
+    private String pageUrl() {
+        return comparable(first(tag("<canonical>", "og:url"), address.contains("://") ? address : ""));
+    }
+
+    private List<String> addresses(JsonNode item) {
+        return Stream.concat(
+                        Stream.of(urls(item)), Stream.of(text(item.path("@id"))).filter(id -> id.contains("://")))
+                .map(this::comparable)
+                .filter(own -> !own.isEmpty())
+                .toList();
+    }
+
+    /**
+     * Allows for the other addresses of one page: another host, further path segments or parameters, a suffix such as {@code .html},
+     * or the site's home page as a placeholder.
+     */
     private static boolean isSamePage(String one, String other) {
         String path = one.replaceAll("^[^/]*|/?(\\?.*|/amp)$", "");
-        return other.contains(path);
+        boolean samePath = path.isEmpty()
+                || Pattern.compile(Pattern.quote(path) + SEGMENT_END)
+                        .matcher(other)
+                        .find();
+        Map<String, String> others = parameters(other);
+        return samePath
+                && parameters(one).entrySet().stream().allMatch(own -> others.getOrDefault(own.getKey(), own.getValue())
+                        .equals(own.getValue()));
+    }
+
+    /** Returns the query parameters that may select a story, such as {@code id=12}. */
+    private static Map<String, String> parameters(String url) {
+        return PARAMETER
+                .matcher(url)
+                .results()
+                .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2), (first, second) -> first));
     }
 
     private static String[] urls(JsonNode item) {

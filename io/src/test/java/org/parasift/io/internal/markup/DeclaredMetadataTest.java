@@ -2,6 +2,9 @@ package org.parasift.io.internal.markup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.jsoup.nodes.DataNode;
+import org.jsoup.nodes.Element;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,6 +31,66 @@ class DeclaredMetadataTest {
                 "<title>Talks | A</title><link rel=canonical href=https://a.test/talks><meta name=author content=Meta>"
                         + "<script type=application/ld+json>[" + items.replace('\'', '"') + "]</script>";
         assertThat(HtmlText.page("", html).metadata().author()).isEqualTo(author);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = "=>",
+            quoteCharacter = '`',
+            value = {
+                "'headline':'Talks','articleBody':'The whole story' => The whole story",
+                "'articleBody':'The whole story' => The whole story",
+                "'url':'/news/123','headline':'For search engines','articleBody':'The whole story' => The whole story",
+                "'headline':'Talks','articleBody':'' => The lead",
+                "'headline':'Rain','articleBody':'A related story' => The lead",
+                "'headline':'Rain','url':'https://a.test','articleBody':'A related story' => The lead",
+                "'url':'/news/12','articleBody':'A related story' => The lead",
+            })
+    void theBodyComesFromAnyItemThatDescribesThePage(String second, String body) {
+        String first = "'headline':'Talks','mainEntityOfPage':'/news/123','articleBody':'The lead'";
+        assertThat(body("https://a.test/news/123", first, second)).isEqualTo(body);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/news/123, /news/12, false",
+        "/news/12, /news/123, false",
+        "/news/talks-collapse, /news/talks, false",
+        "/story.php?id=123, /story.php?id=12, false",
+        "/?p=123, /?p=12, false",
+        "/story.php?id=12&utm_source=a, /story.php?id=12&utm_source=b, true",
+        "/news/12.html, /news/12, true",
+        "/en/news/12/2?from=rss, /news/12/amp, true",
+        "/news/12, /, true",
+    })
+    void addressesAreComparedByWholeSegments(String page, String item, boolean same) {
+        String body = body("https://a.test" + page, "'url':'" + item + "','articleBody':'Story'");
+        assertThat(body).isEqualTo(same ? "Story" : "");
+    }
+
+    @Test
+    void itemsWithOneUrlAgreeEvenIfThePageHasNoAddress() {
+        String url = "'url':'https://a.test/news/123',";
+        assertThat(body("page.html", url + "'headline':'Talks'", url + "'headline':'Summit','articleBody':'Story'"))
+                .isEqualTo("Story");
+    }
+
+    @Test
+    void onePostOfALiveBlogIsNotTheBody() {
+        String page = "'url':'/live','headline':'Live','articleBody':'Summary'";
+        String first = "'url':'/live#1','headline':'Talks begin','articleBody':'The first update'";
+        String second = "'url':'/live#2','headline':'Talks end','articleBody':'The second update'";
+        assertThat(body("https://a.test/live", page, first, second)).isEqualTo("Summary");
+    }
+
+    private static String body(String address, String... items) {
+        DeclaredMetadata declared = new DeclaredMetadata(address);
+        for (String item : items) {
+            String json = ("{'@type':'NewsArticle'," + item + "}").replace('\'', '"');
+            declared.visit(
+                    new Element("script").attr("type", "application/ld+json").appendChild(new DataNode(json)));
+        }
+        return declared.body();
     }
 
     @ParameterizedTest
