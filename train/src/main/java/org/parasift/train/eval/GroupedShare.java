@@ -14,6 +14,8 @@ import java.util.stream.IntStream;
  *
  * <p>The proportion over all rows has no such bound: a sample can miss rare groups that are large enough to outweigh it. As a
  * precaution, the bet must also succeed with each group weighted by its size. This only lowers the bound, so it stays valid.
+ * The sizes of groups that meet the target are capped, because a few very large ones would otherwise leave the others almost
+ * no weight.
  */
 final class GroupedShare {
     /** The part of each stake that is bet, and the stakes, which sum to 1. */
@@ -21,10 +23,19 @@ final class GroupedShare {
 
     private static final double[] STAKE = {0.8, 0.1, 0.1};
 
+    /** The quantile of the sizes at which they are capped. */
+    private static final double SIZE_CAP = 0.9;
+
+    /** The highest weight of a group that misses the target. The smallest bet survives it even if the group fails entirely. */
+    private static final double MAX_LOSS_WEIGHT = 4;
+
     private final double[] proportions;
 
-    /** Each group's size relative to the mean size weighted by squared size, so that one long article does not dominate. */
+    /** Each group's capped size, relative to the mean capped size weighted by its square. */
     private final double[] weights;
+
+    /** The same without the cap on sizes, so that errors in a long article count for more. */
+    private final double[] lossWeights;
 
     private final int groups;
     private final boolean single;
@@ -39,15 +50,26 @@ final class GroupedShare {
                 .filter(group -> rows[group] > 0)
                 .mapToDouble(group -> Math.max(0, hits[group] / rows[group]))
                 .toArray();
-        double scale = Arrays.stream(rows).map(size -> size * size * size).sum()
-                / Arrays.stream(rows).map(size -> size * size).sum();
-        this.weights = Arrays.stream(rows)
-                .filter(size -> size > 0)
-                .map(size -> size / scale)
+        double[] sizes = Arrays.stream(rows).filter(size -> size > 0).toArray();
+        double[] capped = capped(sizes);
+        double scale = Arrays.stream(capped).map(size -> size * size * size).sum()
+                / Arrays.stream(capped).map(size -> size * size).sum();
+        this.weights = Arrays.stream(capped).map(size -> size / scale).toArray();
+        this.lossWeights = Arrays.stream(sizes)
+                .map(size -> Math.min(size / scale, MAX_LOSS_WEIGHT))
                 .toArray();
         this.groups = rows.length;
         this.single = single;
         this.confidence = confidence;
+    }
+
+    private static double[] capped(double[] sizes) {
+        double cap = Arrays.stream(sizes)
+                .sorted()
+                .skip((long) (SIZE_CAP * Math.max(0, sizes.length - 1)))
+                .findFirst()
+                .orElse(0);
+        return Arrays.stream(sizes).map(size -> Math.min(size, cap)).toArray();
     }
 
     /** Returns whether the lower bound is at least {@code share}. */
@@ -84,7 +106,8 @@ final class GroupedShare {
         for (int bet = 0; bet < PART.length; bet++) {
             double log = StrictMath.log(STAKE[bet]);
             for (int g = 0; g < proportions.length; g++) {
-                double gain = (weighted ? weights[g] : 1) * (proportions[g] - share) / share;
+                double weight = proportions[g] < share ? lossWeights[g] : weights[g];
+                double gain = (weighted ? weight : 1) * (proportions[g] - share) / share;
                 log += StrictMath.log1p(Math.max(-1, PART[bet] * gain));
             }
             sum += StrictMath.exp(log);

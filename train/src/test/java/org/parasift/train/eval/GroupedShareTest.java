@@ -42,6 +42,17 @@ class GroupedShareTest {
         assertThat(new GroupedShare(rows, rows, false, 0.95).lower()).isGreaterThan(0.95);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {200, 20_000})
+    void aFewVeryLongArticlesWithoutErrorsDoNotLowerTheBound(int paragraphs) {
+        double[] usual = IntStream.range(0, 100).mapToDouble(i -> 10 + i % 20).toArray();
+        double[] rows = Arrays.copyOf(usual, 103);
+        Arrays.fill(rows, 100, 103, paragraphs);
+        GroupedShare with = new GroupedShare(rows, rows, false, 0.95);
+        assertThat(with.lower()).isGreaterThanOrEqualTo(new GroupedShare(usual, usual, false, 0.95).lower());
+        assertThat(with.needed(0.9)).isLessThan(50);
+    }
+
     @Test
     void lostShortArticlesCountAsMuchAsLongOnes() {
         double[] rows =
