@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.StringTokenizer;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.parasift.features.VectorTable;
 import org.parasift.text.Article;
@@ -42,11 +42,19 @@ public final class VectorFile {
     /** The word of this rank has half the weight of a rare word. */
     private static final float HALF_WEIGHT_RANK = 100;
 
-    private static final Pattern FIELD = Pattern.compile("[^ \\t\\r\\uFEFF]+");
+    /** A value is held as a float, and twice in 4 bits while the table is built. */
+    private static final int BYTES_PER_VALUE = 5;
+
+    private static final int BYTES_PER_WORD = 150;
+
+    private static final String SEPARATORS = " \t\r\uFEFF";
     private static final Pattern NO_WORD = Pattern.compile("\\uFEFF*[ \\t\\r]");
 
     /** The signatures of ZIP, 7z, RAR and tar, within the first {@link #HEAD_BYTES} bytes read as ISO 8859-1. */
     private static final Pattern ARCHIVE = Pattern.compile("(?s)PK\\x03\\x04|7z\\xBC\\xAF|Rar!\\x1A|.{256}\\x00ustar");
+
+    /** The header of word2vec's formats, and later a control character, which the bytes of floats soon contain. */
+    private static final Pattern BINARY = Pattern.compile("(?s)\\d+ \\d+\\n.*[\\x00-\\x08\\x0E-\\x1F]");
 
     private static final int HEAD_BYTES = 512;
 
@@ -60,24 +68,31 @@ public final class VectorFile {
     private final List<float[]> vectors = new ArrayList<>();
     private final Set<Long> keys = new HashSet<>();
     private final byte[] buffer = new byte[MAX_LINE_BYTES];
+    private final long heap;
     private long line;
     private int dimensions;
 
-    private VectorFile(String name) {
+    private VectorFile(String name, long heap) {
         this.name = name;
+        this.heap = heap;
     }
 
     /**
      * Reads a file. The vectors are scaled to equal length, and those of a large file are also centred and weighted by rank.
      *
      * @param warnings receives a message if part of the file is skipped
-     * @throws InputException if the file is malformed
+     * @throws InputException if the file is malformed, or too large for the heap
      */
     public static VectorTable read(Path file, Consumer<String> warnings) throws IOException {
+        return read(file, Runtime.getRuntime().maxMemory(), warnings);
+    }
+
+    /** Reads a file, unless its vectors need more than {@code heap} bytes. */
+    static VectorTable read(Path file, long heap, Consumer<String> warnings) throws IOException {
         try (InputStream raw = Files.newInputStream(file);
                 InputStream in =
                         new BufferedInputStream(Decompression.open(raw, file.toString(), Decompression.USUAL_RATIO))) {
-            return new VectorFile(file.toString()).read(in, warnings);
+            return new VectorFile(file.toString(), heap).read(in, warnings);
         }
     }
 
@@ -94,13 +109,33 @@ public final class VectorFile {
     }
 
     private VectorTable read(InputStream in, Consumer<String> warnings) throws IOException {
-        refuseArchive(in);
+        in.mark(HEAD_BYTES);
+        String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        in.reset();
+        if (ARCHIVE.matcher(head).lookingAt()) {
+            throw new InputException(
+                    name, 0, "an archive", FORMAT + "; unpack it and pass the .vec or .txt file inside");
+        }
+        try {
+            return readText(in, warnings);
+        } catch (InputException e) {
+            if (words.isEmpty() && BINARY.matcher(head).lookingAt()) {
+                throw new InputException(
+                        name,
+                        line,
+                        "binary data, as in word2vec's .bin format",
+                        FORMAT + "; convert it with gensim's save_word2vec_format(binary=False)");
+            }
+            throw e;
+        }
+    }
+
+    private VectorTable readText(InputStream in, Consumer<String> warnings) throws IOException {
         long announced = -1;
         long rows = 0;
         for (int length = readLine(in); length >= 0; length = readLine(in)) {
             String text = new String(buffer, 0, length, StandardCharsets.UTF_8);
-            List<String> fields =
-                    FIELD.matcher(text).results().map(MatchResult::group).toList();
+            List<String> fields = fields(text);
             if (fields.isEmpty()) {
                 continue;
             }
@@ -116,6 +151,7 @@ public final class VectorFile {
                 rows++;
             } else {
                 add(fields);
+                requireMemory();
                 rows++;
             }
         }
@@ -128,13 +164,22 @@ public final class VectorFile {
         return table();
     }
 
-    private void refuseArchive(InputStream in) throws IOException {
-        in.mark(HEAD_BYTES);
-        String head = new String(in.readNBytes(HEAD_BYTES), StandardCharsets.ISO_8859_1);
-        in.reset();
-        if (ARCHIVE.matcher(head).lookingAt()) {
+    private static List<String> fields(String line) {
+        List<String> fields = new ArrayList<>();
+        for (StringTokenizer tokens = new StringTokenizer(line, SEPARATORS); tokens.hasMoreTokens(); ) {
+            fields.add(tokens.nextToken());
+        }
+        return fields;
+    }
+
+    /** Stops before the heap is full, because the garbage collector would slow the last lines down for minutes. */
+    private void requireMemory() {
+        if (words.size() * ((long) dimensions * BYTES_PER_VALUE + BYTES_PER_WORD) > heap) {
             throw new InputException(
-                    name, 0, "an archive", FORMAT + "; unpack it and pass the .vec or .txt file inside");
+                    name,
+                    line,
+                    "too many vectors for a heap of " + (heap >> 20) + " MB",
+                    "a larger heap, such as PARASIFT_JAVA_OPTS=-Xmx2g, or only the first lines of the file");
         }
     }
 

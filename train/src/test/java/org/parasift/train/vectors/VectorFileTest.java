@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -110,6 +113,31 @@ class VectorFileTest {
         Path file = Files.writeString(folder.resolve("words.vec"), "peace 1 0\n");
         VectorFile.read(file, List.of(Article.of("a", List.of("Peace now"))), warnings::add);
         assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void stopsAsSoonAsTheVectorsExceedTheHeap() throws IOException {
+        String rows = IntStream.range(0, 2000)
+                .mapToObj(i -> "w" + i + " 1".repeat(300) + "\n")
+                .collect(Collectors.joining());
+        Path file = Files.writeString(folder.resolve("words.vec"), rows);
+        assertThatExceptionOfType(InputException.class)
+                .isThrownBy(() -> VectorFile.read(file, 1 << 20, warnings::add))
+                .withMessageContainingAll("words.vec:636: too many vectors for a heap of 1 MB", "-Xmx");
+    }
+
+    @Test
+    void namesTheBinaryFormatOfWord2vec() throws IOException {
+        for (int seed = 0; seed < 20; seed++) {
+            Random random = new Random(seed);
+            ByteBuffer bytes = ByteBuffer.allocate(1300).order(ByteOrder.LITTLE_ENDIAN);
+            bytes.put("1 300\n</s> ".getBytes(StandardCharsets.UTF_8));
+            random.doubles(300).forEach(value -> bytes.putFloat((float) value - 0.5f));
+            Path file = Files.write(folder.resolve("words.bin"), bytes.array());
+            assertThatExceptionOfType(InputException.class)
+                    .isThrownBy(() -> VectorFile.read(file, warnings::add))
+                    .withMessageContainingAll("word2vec's .bin format", "save_word2vec_format");
+        }
     }
 
     @Test
