@@ -194,6 +194,29 @@ class ParasiftIT {
     }
 
     @Test
+    void aRecordThatIsTooMuchForTheMemoryIsNotLost() throws Exception {
+        String big = "b,\"" + "w\n".repeat(300_000) + "\"\n";
+        String table = "id,text\na,The talks went on.\n" + big + "c,The talks ended.\n";
+        Path input = Files.writeString(here.resolve("long.csv"), table);
+        Map<String, String> small = Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx48m");
+        Map<String, String> large = Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx1g");
+
+        Run copy = launch(small, "clean", "-m", "linear.psm", "long.csv", "-o", "long-copy.csv");
+        assertThat(copy.err()).contains("b: out of memory", "3 records read, 1 failed");
+        assertThat(Files.readString(here.resolve("long-copy.csv")).contains(big))
+                .isTrue();
+
+        Run inPlace = launch(small, "clean", "-m", "linear.psm", "long.csv", "-o", "long.csv");
+        assertThat(inPlace.code()).isEqualTo(1);
+        assertThat(inPlace.err()).contains("b: out of memory", "the input was left unchanged");
+        assertThat(Files.size(input)).isEqualTo(table.length());
+
+        Run resumed = launch(large, "clean", "-m", "linear.psm", "long.csv", "-o", "long.csv", "--resume");
+        assertThat(resumed.code()).as(resumed.err()).isZero();
+        assertThat(resumed.err()).contains("3 records");
+    }
+
+    @Test
     void aLineBeyondTheLimitIsNeverHeld() throws Exception {
         String lines = "{ head -c 50000000 /dev/zero | tr '\\0' a; echo; echo '{\"text\":\"The talks went on.\"}'; }";
         Run run = process(

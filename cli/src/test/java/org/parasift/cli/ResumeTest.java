@@ -96,6 +96,39 @@ class ResumeTest {
         assertThat(folder.resolve("out.resume")).doesNotExist();
     }
 
+    /** The default record limit depends on the heap size. */
+    @ParameterizedTest
+    @ValueSource(strings = {"classify", "clean", "clean --learn-templates"})
+    void anotherRecordLimitCanContinueIt(String verb) throws IOException {
+        Path input = Files.writeString(folder.resolve("in.jsonl"), records());
+        String command = verb + " " + input + " --to jsonl -o OUT";
+        Path whole = Files.createDirectory(folder.resolve("whole"));
+        Path here = Files.createDirectory(folder.resolve("resumed"));
+        Run.in(root, "", words(command, whole));
+
+        Run.in(root, "", words(command + " --strict --largest-record 8m", here));
+        assertThat(here.resolve("out.resume")).exists();
+        Run resumed = Run.in(root, "", words(command + " --resume --largest-record 64m", here));
+
+        assertThat(resumed.err()).contains("20 records read, 1 failed");
+        same(whole, here);
+    }
+
+    @Test
+    void inputThatIsSplitDifferentlyCannotContinueIt() throws IOException {
+        String command = "clean - --from jsonl --to jsonl -o OUT";
+        Run.interrupted(root, records(), 1000, words(command, folder));
+        String withoutFirst = records().substring(records().indexOf('\n') + 1);
+
+        Run shifted = Run.in(root, withoutFirst, words(command + " --resume", folder));
+
+        assertThat(shifted.code()).isEqualTo(1);
+        assertThat(shifted.err()).contains("cannot resume");
+        assertThat(folder.resolve("out")).doesNotExist();
+        assertThat(Run.in(root, records(), words(command + " --resume", folder)).err())
+                .contains("20 records read");
+    }
+
     @Test
     void whatCannotBeContinuedIsSaid() {
         String[] wrong = {

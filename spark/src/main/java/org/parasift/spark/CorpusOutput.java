@@ -25,6 +25,7 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
+import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.TemplateFile;
 import org.parasift.train.corpus.InputException;
 
@@ -105,7 +106,7 @@ record CorpusOutput(Path folder, FileSystem files) {
 
     /** Refuses to resume a different run. */
     void requireSame(String command, String left) {
-        if (!command.equals(left)) {
+        if (!OutputFiles.withoutRecordLimit(command).equals(OutputFiles.withoutRecordLimit(left))) {
             throw new InputException(
                     folder.toString(),
                     0,

@@ -72,7 +72,8 @@ public class ReadingOptions implements Serializable {
             paramLabel = "SIZE",
             converter = OptionValues.Size.class,
             description = "Maximum decompressed size of a record (default: 256m, or 1/32 of the heap if that is"
-                    + " smaller).")
+                    + " smaller). Classifying a text needs about 100 times its size in heap; a record that exceeds"
+                    + " the heap fails alone.")
     public long largestRecord = ReadOptions.DEFAULT.largestRecord();
 
     /** Returns the options for reading articles. */

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
@@ -20,11 +21,12 @@ import org.parasift.train.io.AtomicFile;
  * is compressed if its name says so; checkpoints then lie between compressed blocks.
  *
  * <pre>
- * parasift 1␊ command␊ records failed [open]␊ bytes of the first file␊ bytes of the second␊
+ * parasift 1␊ command␊ records failed [open]␊ bytes of the first file␊ bytes of the second␊ [landmark␊]
  * </pre>
  */
 public final class OutputFiles implements AutoCloseable {
     private static final String HEAD = "parasift 1";
+    private static final Pattern RECORD_LIMIT = Pattern.compile(", largestRecord=\\d+");
     private static final long EVERY = 1_000_000_000L;
 
     /** The uncompressed bytes of all files after which compressed files start a new block. */
@@ -46,6 +48,7 @@ public final class OutputFiles implements AutoCloseable {
 
     private long records;
     private long failed;
+    private String landmark = "";
     private long noted = System.nanoTime();
     private boolean finished;
 
@@ -89,10 +92,11 @@ public final class OutputFiles implements AutoCloseable {
 
     private void recall() throws IOException {
         List<String> lines = Files.readAllLines(note, StandardCharsets.UTF_8);
-        if (lines.size() != 3 + lengths.length || !lines.get(0).equals(HEAD)) {
+        int size = 3 + lengths.length;
+        if ((lines.size() != size && lines.size() != size + 1) || !lines.get(0).equals(HEAD)) {
             throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
-        if (!lines.get(1).equals(command)) {
+        if (!withoutRecordLimit(lines.get(1)).equals(withoutRecordLimit(command))) {
             String found = "left by a run with other inputs, options or model";
             throw new InputException(note.toString(), 0, found, "the same command, or omit --resume");
         }
@@ -100,10 +104,16 @@ public final class OutputFiles implements AutoCloseable {
         records = Long.parseLong(counts[0]);
         failed = Long.parseLong(counts[1]);
         lineOpen = counts.length > 2;
+        landmark = lines.size() > size ? lines.get(size) : "";
         for (int i = 0; i < base.length; i++) {
             base[i] = Long.parseLong(lines.get(3 + i));
             lengths[i] = base[i];
         }
+    }
+
+    /** Removes the record limit from a command. It depends on the heap size, which a user raises before resuming. */
+    public static String withoutRecordLimit(String command) {
+        return RECORD_LIMIT.matcher(command).replaceAll("");
     }
 
     /** Returns the output for a file's records. */
@@ -121,6 +131,11 @@ public final class OutputFiles implements AutoCloseable {
         return failed;
     }
 
+    /** Returns the landmark that an interrupted run passed to {@link #done(long, long, String)}, or an empty string. */
+    public String landmark() {
+        return landmark;
+    }
+
     /** Returns whether the content kept from an interrupted run ends in mid-line. */
     public boolean lineOpen(int file) {
         return (file == 0 && compressed.containsKey(0))
@@ -135,6 +150,11 @@ public final class OutputFiles implements AutoCloseable {
 
     /** Records that all files contain the output of this many records. */
     public synchronized void done(long allRecords, long allFailed) throws IOException {
+        done(allRecords, allFailed, "");
+    }
+
+    /** Like {@link #done(long, long)}, with one line of text by which a resumed run recognizes its place in the input. */
+    public synchronized void done(long allRecords, long allFailed, String newLandmark) throws IOException {
         if (finished) {
             return;
         }
@@ -150,6 +170,7 @@ public final class OutputFiles implements AutoCloseable {
         }
         records = allRecords;
         failed = allFailed;
+        landmark = newLandmark;
         for (int i = 0; i < lengths.length; i++) {
             if (!compressed.containsKey(i)) {
                 lengths[i] = base[i] + outputs.get(i).accepted();
@@ -188,6 +209,9 @@ public final class OutputFiles implements AutoCloseable {
         StringBuilder text = new StringBuilder(
                 HEAD + "\n" + command + "\n" + records + " " + failed + (lineOpen ? " open\n" : "\n"));
         Arrays.stream(lengths).forEach(length -> text.append(length).append('\n'));
+        if (!landmark.isEmpty()) {
+            text.append(landmark).append('\n');
+        }
         AtomicFile.write(note, text.toString());
         noted = System.nanoTime();
     }

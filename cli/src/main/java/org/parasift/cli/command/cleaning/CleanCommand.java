@@ -304,7 +304,7 @@ public final class CleanCommand extends ArticleCommand {
         CleanedRecords records = new CleanedRecords(recordOptions());
         StreamSink sink = new StreamSink(recordCleaner(), records, to, own, console.out(), spans(files));
         scanColumns(readings, records);
-        DocumentRun run = newRun(files, own == null).from(readings);
+        DocumentRun run = newRun(files, own == null).from(readings).replacingInput(replacedInput);
         exitCode = sink.fill(run);
         run.sum();
     }

@@ -21,6 +21,7 @@ import org.parasift.io.Documents;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
+import org.parasift.io.internal.write.RemovedRecord;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.TableRow;
@@ -55,6 +56,10 @@ final class DocumentRun {
     private long before;
     private long records;
     private long failed;
+    private boolean replacesInput;
+
+    /** The position of the last readable record and the hash of its id. */
+    private String landmark = "";
 
     /**
      * Prepares a run.
@@ -85,6 +90,12 @@ final class DocumentRun {
     /** Passes the site of every article to a check, including the articles that an interrupted run has finished. */
     DocumentRun checking(TemplateCoverage coverage) {
         observer = text -> coverage.add(text::templateSite);
+        return this;
+    }
+
+    /** Sets whether the output replaces the input. A failed record then ends the run, because it would be lost. */
+    DocumentRun replacingInput(boolean replaces) {
+        replacesInput = replaces;
         return this;
     }
 
@@ -146,16 +157,25 @@ final class DocumentRun {
     }
 
     private <R> void skip(InputReadings.Reading documents, Sink<R> sink) throws IOException {
-        if (files != null) {
-            failed = files.failed();
-            console.counts().failedBefore(failed);
-            for (long i = 0; i < files.records() && documents.hasNext(); i++) {
-                Document document = documents.next();
-                count(document);
-                sink.skip(document);
-            }
-            before = records;
+        if (files == null) {
+            return;
         }
+        failed = files.failed();
+        console.counts().failedBefore(failed);
+        boolean aligned = files.landmark().isEmpty();
+        for (long i = 0; i < files.records() && documents.hasNext(); i++) {
+            Document document = documents.next();
+            count(document);
+            aligned |= landmark.equals(files.landmark());
+            sink.skip(document);
+        }
+        // Another record limit can split the input differently, and skipping by count would then lose or repeat
+        // records.
+        if (!aligned) {
+            throw new IOException("cannot resume, because the input no longer has the records that the interrupted run"
+                    + " read (expected the same input and --largest-record, or omit --resume)");
+        }
+        before = records;
     }
 
     /** Turns a record that is rejected or exhausts the heap into a failed record. */
@@ -173,12 +193,17 @@ final class DocumentRun {
             reason = document.id() + ": out of memory with " + Figures.count(paragraphs, "paragraph")
                     + " (increase the heap size with PARASIFT_JAVA_OPTS=-Xmx8g)";
         }
-        Document failure = new Document.Failed(document.id(), reason);
+        Document failure = document instanceof Document.Text text
+                ? RemovedRecord.asFailure(text, reason)
+                : new Document.Failed(document.id(), reason);
         return new Done<>(failure, work.apply(failure));
     }
 
     private <R> void write(Done<R> done, Sink<R> sink, InputReadings.Reading documents) throws IOException {
         if (done.document() instanceof Document.Failed failure) {
+            if (replacesInput) {
+                throw new IOException(failure.reason() + "; the input was left unchanged");
+            }
             if (input.strict()) {
                 throw new IOException(failure.reason());
             }
@@ -187,7 +212,7 @@ final class DocumentRun {
         count(done.document());
         sink.write(done.document(), done.record());
         if (files != null) {
-            files.done(records, failed);
+            files.done(records, failed, landmark);
         }
         if (progress.isDue()) {
             progress.show(documents.share(), () -> console.counts() + ", " + progress.rate(records - before));
@@ -208,6 +233,7 @@ final class DocumentRun {
             rescued.add(document.id());
         }
         if (document instanceof Document.Text text) {
+            landmark = records + " " + text.id().hashCode();
             observer.accept(text);
             if (text.origin().format() == Format.TEXT) {
                 layouts.merge(Layout.of(text.article()), 1L, Long::sum);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.parasift.classify.SiteTemplates;
+import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.TemplateFile;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
@@ -55,6 +56,6 @@ record TemplateCheckpoint(Path file, String settings) {
     }
 
     private byte[] head() {
-        return (settings + "\n").getBytes(StandardCharsets.UTF_8);
+        return (OutputFiles.withoutRecordLimit(settings) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 }

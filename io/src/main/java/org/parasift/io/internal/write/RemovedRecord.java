@@ -141,6 +141,13 @@ public final class RemovedRecord {
         }
     }
 
+    /** Returns the failure of an article that was read, with the rows and bytes that tables and the log pass through. */
+    public static Document.Failed asFailure(Document.Text text, String reason) {
+        Document.Origin origin = text.origin();
+        String source = origin.json().isPresent() ? Base64.getEncoder().encodeToString(source(text)) : "";
+        return new Document.Failed(text.id(), reason, source, origin.rows());
+    }
+
     /** Formats the log line of a record that could not be processed. */
     public static String failed(Document.Failed record, boolean asJson) {
         JsonWriter line = failure(record, asJson);
