@@ -166,12 +166,19 @@ public final class JsonReader extends DataReader {
         tell(Field.LABEL, fields.otherNames().getOrDefault(Field.LABEL, ""));
         hasText = true;
         fields.check(line, values, objects.line());
-        if (isPart || articles.inArticles()) {
-            row = Optional.of(TableRow.of(
-                    new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of())));
-        }
         Optional<JsonObject> json = isPart ? Optional.empty() : Optional.of(json(line, found, original));
+        if (isPart || articles.inArticles()) {
+            JsonObject object = new JsonObject(line, null, found.text(), found.start(), found.end(), "", "", List.of());
+            row = Optional.of(
+                    TableRow.of(object).withSource(json.map(this::rowSource).orElse("")));
+        }
         return new DataRecord(objects.line(), number(), values, "", json, "");
+    }
+
+    /** Returns the bytes of an object as a {@link TableRow#source()}, from which a joined article is restored. */
+    private String rowSource(JsonObject object) {
+        Charset charset = charset().canEncode() ? charset() : StandardCharsets.UTF_8;
+        return new String(object.original().getBytes(charset), StandardCharsets.ISO_8859_1);
     }
 
     private JsonObject json(String line, JsonFields.Found found, String original) {
