@@ -12,6 +12,7 @@
   <description>Classifies corpora on Apache Spark. Built with -Pspark only.</description>
   <properties>
     <spark.version>4.2.0</spark.version>
+    <scala.version>2.13.18</scala.version>
     <!-- Spark's own: its Scala module refuses others. -->
     <jackson.version>2.21.2</jackson.version>
   </properties>
@@ -21,7 +22,7 @@
         <!-- The one that Spark is made with; Maven would take an older one, which a small library asks for. -->
         <groupId>org.scala-lang</groupId>
         <artifactId>scala-library</artifactId>
-        <version>2.13.18</version>
+        <version>${scala.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
