@@ -1,5 +1,6 @@
 package org.parasift.spark;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Serializable;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,16 +21,16 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
+import org.parasift.train.io.NestedText;
 import org.parasift.train.io.Notices;
 import org.parasift.train.io.RecordOptions;
 import org.parasift.train.io.TableRow;
 import org.parasift.train.io.WrittenText;
-import scala.collection.Seq;
-import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table; an array of
- * strings is a text with one paragraph per element.
+ * Classifies rows that Spark has read, each as a separate text. Columns and values are interpreted as in a table, or as in JSON
+ * if the text lies in a struct, list or map.
  */
 final class ParquetRows implements Serializable {
     private static final long serialVersionUID = 1;
@@ -41,6 +42,7 @@ final class ParquetRows implements Serializable {
     private final String[] names;
     private final int text;
     private final int id;
+    private final boolean isNested;
     /** The columns that pass through unchanged. */
     private final int[] others;
 
@@ -58,7 +60,9 @@ final class ParquetRows implements Serializable {
         this.columns = columns;
         this.types = types;
         this.names = columns.fieldNames();
-        Map<Field, Integer> found = recordOptions().fields().findNeeded(List.of(names));
+        FieldNames fields = recordOptions().fields();
+        this.isNested = NestedText.isIn(fields, List.of(names), SparkValues.nestedPaths(types));
+        Map<Field, Integer> found = isNested ? fields.find(List.of(names)) : fields.findNeeded(List.of(names));
         this.text = found.getOrDefault(Field.TEXT, ABSENT);
         this.id = found.getOrDefault(Field.ID, ABSENT);
         this.others = IntStream.range(0, names.length)
@@ -84,7 +88,8 @@ final class ParquetRows implements Serializable {
         MapPartitionsFunction<Row, Row> classify = rows -> {
             ClassifiedRows output = new ClassifiedRows(model, reports);
             WrittenText texts = new WrittenText(recordOptions(), output.report.notices);
-            return output.of(rows, row -> output.row(document(row, texts), others(row)), () -> {});
+            NestedText nested = new NestedText(recordOptions());
+            return output.of(rows, row -> output.row(document(row, texts, nested), others(row)), () -> {});
         };
         return table.mapPartitions(classify, Encoders.row(result));
     }
@@ -93,7 +98,8 @@ final class ParquetRows implements Serializable {
     Dataset<Row> mapped(Dataset<Row> table, StructType schema, ArticleScan.Mapper mapper) {
         MapPartitionsFunction<Row, Row> map = rows -> {
             WrittenText texts = new WrittenText(recordOptions(), new Notices());
-            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts)));
+            NestedText nested = new NestedText(recordOptions());
+            return mapper.rowsOfRecords(SliceReader.stream(rows).map(row -> document(row, texts, nested)));
         };
         return table.mapPartitions(map, Encoders.row(schema));
     }
@@ -106,8 +112,10 @@ final class ParquetRows implements Serializable {
     private TableRow members(Row row) {
         Map<String, String> members = new LinkedHashMap<>();
         for (int i = 0; i < names.length; i++) {
-            if (!names[i].equals("text") && (row.get(i) instanceof String || row.get(i) instanceof Number)) {
-                members.put(names[i], row.get(i).toString());
+            Object value = row.get(i);
+            if (!names[i].equals("text")
+                    && (value instanceof Number || SparkValues.text(value).isPresent())) {
+                members.put(names[i], SparkValues.cell(value));
             }
         }
         return TableRow.of(members);
@@ -140,19 +148,15 @@ final class ParquetRows implements Serializable {
         return file.replaceFirst("\\.parquet$", "");
     }
 
-    private Document document(Row row, WrittenText texts) {
+    private Document document(Row row, WrittenText texts, NestedText nested) {
         long line = row.getLong(names.length + 1) + 1;
         String file = row.getString(names.length);
         String where = file + ":" + line;
-        String name = id == ABSENT || row.isNullAt(id) ? idOf(file) + ":" + line : String.valueOf(row.get(id));
-        String value = text(row.get(text));
-        String wrong = value == null
-                ? (row.isNullAt(text) ? "column '" + names[text] + "' holds null" : holds(text))
-                        + " (expected the text)"
-                : value.length() > options.largestRecord()
-                        ? RecordOptions.tooLarge(options.largestRecord())
-                        : misfit(row);
-        if (value == null || !wrong.isEmpty()) {
+        NestedText.Found found = isNested ? nested.find(List.of(names), json(row)) : inColumns(row);
+        String name = found.id().orElseGet(() -> idOf(file) + ":" + line);
+        String value = found.text();
+        String wrong = error(row, found);
+        if (!wrong.isEmpty()) {
             return new Document.Failed(name, where + ": " + wrong);
         }
         String folder = file.substring(0, file.lastIndexOf('/') + 1);
@@ -162,14 +166,29 @@ final class ParquetRows implements Serializable {
         return Document.of(name, texts.of(value, line), options.whole() || options.wholeRecords(), where, origin);
     }
 
-    private static @Nullable String text(@Nullable Object value) {
-        if (value instanceof Seq<?> list) {
-            List<?> paragraphs = CollectionConverters.asJava(list);
-            return paragraphs.stream().allMatch(String.class::isInstance)
-                    ? String.join(
-                            "\n", paragraphs.stream().map(String.class::cast).toList())
-                    : null;
+    private List<JsonNode> json(Row row) {
+        return IntStream.range(0, names.length)
+                .mapToObj(i -> SparkValues.json(row.get(i)))
+                .toList();
+    }
+
+    private NestedText.Found inColumns(Row row) {
+        Optional<String> ownId =
+                id == ABSENT || row.isNullAt(id) ? Optional.empty() : Optional.of(SparkValues.cell(row.get(id)));
+        Optional<String> value = SparkValues.text(row.get(text));
+        if (value.isPresent()) {
+            return new NestedText.Found(ownId, value.get(), "");
         }
-        return value instanceof String string ? string : null;
+        String instead = row.isNullAt(text) ? "column '" + names[text] + "' holds null" : holds(text);
+        return new NestedText.Found(ownId, "", instead + " (expected the text)");
+    }
+
+    /** Returns why a row cannot be classified, or an empty string. */
+    private String error(Row row, NestedText.Found found) {
+        if (!found.error().isEmpty()) {
+            return found.error();
+        }
+        boolean tooLarge = found.text().length() > options.largestRecord();
+        return tooLarge ? RecordOptions.tooLarge(options.largestRecord()) : misfit(row);
     }
 }

@@ -21,6 +21,8 @@ import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Parquet files whose columns differ, or that are damaged. */
 class ParquetCorpusTest {
@@ -94,6 +96,39 @@ class ParquetCorpusTest {
                         "{\"id\":\"c\",\"n\":1.5,\"key\":2}",
                         "{\"id\":\"d\",\"reason\":\"2.parquet:2: column 'key' holds a value of type double (expected"
                                 + " bigint, as in other files)\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '"',
+            value = {
+                "('a', array(ONE, null, TWO)) as t(id, text) => text",
+                "('a', named_struct('value', BOTH, 'language', 'en')) as t(id, text) => text",
+                "('a', array(struct('text' type, ONE content), struct('text' type, TWO content))) as t(id, body) => text",
+                "(1, named_struct('id', 'a', 'body', BOTH, 'teaser', 'More')) as t(n, article) => article.body",
+                "('a', map('en', BOTH, 'de', 'Nein')) as t(id, versions) => versions.en",
+                "(binary('a'), binary(BOTH)) as t(id, text) => text",
+                "(20240117D, BOTH) as t(id, text) => text"
+            })
+    void textsAndIdsAreThoseOfTheCommandLine(String rows, String field) throws Exception {
+        String one = "The talks between Russia and Ukraine will go on in Istanbul.";
+        String two = "Troops crossed the border on Friday, the minister said.";
+        write(
+                "in/1.parquet",
+                rows.replace("BOTH", "'ONE\\nTWO'".replace("ONE", one).replace("TWO", two))
+                        .replace("ONE", "'" + one + "'")
+                        .replace("TWO", "'" + two + "'"));
+        Path out = folder.resolve("out");
+
+        Local.Run spark = Local.spark(folder.resolve("in"), out, "--text-field", field);
+        Local.Run local = Local.parasift("classify", folder.resolve("in/1.parquet"), "--text-field", field);
+
+        assertThat(spark.code()).as(spark.err()).isZero();
+        Row row = Local.SPARK.read().parquet(out.toString()).first();
+        assertThat(row.<String>getAs("status")).as(spark.err()).isEqualTo("ok");
+        assertThat(row.getString(1)).isEqualTo(one + "\n" + two);
+        assertThat(local.out().lines().skip(1)).hasSize(2).allMatch(line -> line.startsWith(row.getString(0) + ","));
     }
 
     /** This is how pandas writes dates. */

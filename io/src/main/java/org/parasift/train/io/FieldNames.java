@@ -117,7 +117,7 @@ public record FieldNames(Map<Field, String> names, boolean textNeeded) {
      *
      * @throws MalformedDataException if several names match a field equally well
      */
-    Map<Field, Integer> find(List<String> among) {
+    public Map<Field, Integer> find(List<String> among) {
         Map<Field, Integer> found = new EnumMap<>(Field.class);
         List<String> left = new ArrayList<>(among);
         for (Field field : names.keySet()) {

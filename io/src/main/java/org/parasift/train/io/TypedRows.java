@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -79,14 +78,7 @@ final class TypedRows implements Closeable {
     /** Returns whether the text lies in a struct or list, which only the JSON reader can select. */
     boolean hasNestedText(FieldNames fields) {
         List<List<String>> paths = source instanceof ParquetRows parquet ? parquet.nestedPaths() : List.of();
-        int column = paths.isEmpty() ? -1 : fields.find(Field.TEXT, schema);
-        if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(schema.get(column)))) {
-            return true;
-        }
-        return (column < 0 || !fields.isTextName(schema.get(column)))
-                && paths.stream()
-                        .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")
-                                || path.stream().anyMatch(fields::isTextName));
+        return NestedText.isIn(fields, schema, paths);
     }
 
     /** Returns the next row, or null at the end. */
@@ -135,11 +127,8 @@ final class TypedRows implements Closeable {
                     if (row.values().isEmpty()) {
                         throw new MalformedDataException(row.number(), RecordOptions.tooLarge(largest));
                     }
-                    ObjectNode object = JSON.createObjectNode();
-                    for (int i = 0; i < schema.size(); i++) {
-                        object.set(schema.get(i), mapAsObject(row.values().get(i)));
-                    }
-                    line = new ByteArrayInputStream((literal(object) + "\n").getBytes(StandardCharsets.UTF_8));
+                    String object = NestedText.json(schema, row.values());
+                    line = new ByteArrayInputStream((object + "\n").getBytes(StandardCharsets.UTF_8));
                 }
                 return line.read(into, from, length);
             }
@@ -149,17 +138,6 @@ final class TypedRows implements Closeable {
                 TypedRows.this.close();
             }
         };
-    }
-
-    /** Converts a map with string keys, which is stored as a list of pairs, so that a text in it can be selected. */
-    private static JsonNode mapAsObject(JsonNode value) {
-        ObjectNode object = JSON.createObjectNode();
-        for (JsonNode pair : value) {
-            if (pair.size() == 2 && pair.path("key").isTextual() && pair.has("value")) {
-                object.set(pair.get("key").asText(), pair.get("value"));
-            }
-        }
-        return value.isArray() && !value.isEmpty() && object.size() == value.size() ? object : value;
     }
 
     @Override

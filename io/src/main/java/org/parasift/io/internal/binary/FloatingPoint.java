@@ -11,7 +11,7 @@ import java.math.BigDecimal;
  * Converts a floating-point number to the shortest decimal that identifies it, such as {@code 2.3} or {@code 20240117}. Jackson finds
  * the digits, because {@link Double#toString} gives too many before JDK 19.
  */
-final class FloatingPoint {
+public final class FloatingPoint {
     /** Numbers outside this range keep their exponent, which would otherwise become a long run of zeros. */
     private static final double MIN_PLAIN = 1e-20;
 
@@ -19,11 +19,11 @@ final class FloatingPoint {
 
     private FloatingPoint() {}
 
-    static JsonNode of(double value) {
+    public static JsonNode of(double value) {
         return isPlain(value) ? decimal(NumberOutput.toString(value, true)) : DoubleNode.valueOf(value);
     }
 
-    static JsonNode of(float value) {
+    public static JsonNode of(float value) {
         return isPlain(value) ? decimal(NumberOutput.toString(value, true)) : FloatNode.valueOf(value);
     }
 

@@ -1,0 +1,85 @@
+package org.parasift.train.io;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the text of Parquet rows if it lies in a struct, list or map. Such rows are searched as JSON objects are, both by
+ * the command line and on Spark. Not thread-safe.
+ */
+public final class NestedText {
+    private final JsonFields fields;
+
+    /**
+     * What a row contains.
+     *
+     * @param id the id, if the row has one
+     * @param text the text, which is empty if there is an error
+     * @param error why the row has no text, or an empty string
+     */
+    public record Found(Optional<String> id, String text, String error) {}
+
+    /** Prepares to search the rows of one table. */
+    public NestedText(RecordOptions options) {
+        this.fields = new JsonFields(options.fields(), new UnusedFields(options, new Notices()));
+    }
+
+    /**
+     * Returns whether the text of a table is nested.
+     *
+     * @param columns the names of the top-level columns
+     * @param paths the path of each value that lies inside a struct, list or map
+     */
+    public static boolean isIn(FieldNames fields, List<String> columns, List<List<String>> paths) {
+        int column = paths.isEmpty() ? -1 : fields.find(Field.TEXT, columns);
+        if (column >= 0 && paths.stream().anyMatch(path -> path.get(0).equals(columns.get(column)))) {
+            return true;
+        }
+        return (column < 0 || !fields.isTextName(columns.get(column)))
+                && paths.stream()
+                        .anyMatch(path -> fields.name(Field.TEXT).startsWith(path.get(0) + ".")
+                                || path.stream().anyMatch(fields::isTextName));
+    }
+
+    /** Searches a row, which has one value per column. A map is a list of objects with a key and a value. */
+    public Found find(List<String> columns, List<JsonNode> values) {
+        try {
+            String object = json(columns, values);
+            JsonFields.Found located = fields.find(object);
+            JsonFields.Found found = located.text() == null ? fields.blank(object, located) : located;
+            Optional<String> id = Optional.ofNullable(found.id()).filter(own -> !own.isBlank());
+            return found.text() == null
+                    ? new Found(id, "", fields.failure(object, found))
+                    : new Found(id, found.text(), "");
+        } catch (MalformedDataException e) {
+            return new Found(Optional.empty(), "", String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Formats a row as a JSON object on one line. */
+    static String json(List<String> columns, List<JsonNode> values) throws IOException {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        for (int i = 0; i < columns.size(); i++) {
+            object.set(columns.get(i), mapAsObject(values.get(i)));
+        }
+        return TypedRows.literal(object);
+    }
+
+    /** Converts a map with string keys, which is stored as a list of pairs, so that a text in it can be selected. */
+    private static JsonNode mapAsObject(JsonNode value) {
+        ObjectNode object = JsonNodeFactory.instance.objectNode();
+        for (JsonNode pair : value) {
+            if (pair.size() == 2 && pair.path("key").isTextual() && pair.has("value")) {
+                object.set(pair.get("key").asText(), pair.get("value"));
+            }
+        }
+        return value.isArray() && !value.isEmpty() && object.size() == value.size() ? object : value;
+    }
+}
