@@ -163,4 +163,15 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- The oldest supported Spark, with the Scala and Jackson that it was built with. See .ci/release. -->
+      <id>spark40</id>
+      <properties>
+        <spark.version>4.0.0</spark.version>
+        <scala.version>2.13.16</scala.version>
+        <jackson.version>2.18.2</jackson.version>
+      </properties>
+    </profile>
+  </profiles>
 </project>
