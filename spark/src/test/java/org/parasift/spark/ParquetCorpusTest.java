@@ -187,7 +187,9 @@ class ParquetCorpusTest {
         MessageType columns = MessageTypeParser.parseMessageType("message row { required binary text (STRING); }");
         try (ParquetWriter<Group> writer = ExampleParquetWriter.builder(path)
                 .withType(columns)
-                .withRowGroupRowCountLimit(100)
+                .withRowGroupSize(1L) // ends a group at every check
+                .withMinRowCountForPageSizeCheck(100)
+                .withMaxRowCountForPageSizeCheck(100)
                 .build()) {
             for (int i = 0; i < 300; i++) {
                 writer.write(
