@@ -64,6 +64,11 @@ public final class CompareCommand extends BaseCommand {
                     + " models may also be markup models.")
     private @Nullable Path development;
 
+    @Option(
+            names = "--any-topic",
+            description = "Turn off the topic filter of both models, to compare only how they remove boilerplate.")
+    private boolean anyTopic;
+
     @Option(names = "--seed", paramLabel = "N", description = "Random seed (default: 1).")
     private long seed = 1;
 
@@ -107,8 +112,8 @@ public final class CompareCommand extends BaseCommand {
     private void compareOnData() throws IOException {
         ModelOption nameA = new ModelOption(a);
         ModelOption nameB = new ModelOption(b);
-        Model first = nameA.read(console);
-        Model second = nameB.read(console);
+        Model first = read(nameA);
+        Model second = read(nameB);
         TreeSet<String> all = new TreeSet<>(first.labels());
         all.addAll(second.labels());
         List<String> labels = List.copyOf(all);
@@ -146,6 +151,11 @@ public final class CompareCommand extends BaseCommand {
         }
         List<String> leftOut = known ? List.of() : List.copyOf(leaked);
         json.write(console, text(corpus, comparison, leftOut) + sentence + "\n", () -> figures);
+    }
+
+    private Model read(ModelOption name) throws IOException {
+        Model model = name.read(console);
+        return anyTopic ? model.anySubject() : model;
     }
 
     private String header(String dataName) {
