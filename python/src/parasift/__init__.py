@@ -66,7 +66,7 @@ __all__ = [
 
 
 def clean(text: str, *, title: str | None = None, site: str | None = None, **options: Unpack[Options]) -> Cleaned:
-    """Removes boilerplate from an article with one paragraph per line.
+    """Removes boilerplate from an article: whole lines, and segments inside the lines that remain.
 
     By default, an article that is not about geopolitics is emptied. Pass any_topic=True to keep it.
     """

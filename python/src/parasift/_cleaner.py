@@ -40,7 +40,7 @@ class Cleaner:
         self._has_templates = options.get("templates") is not None
 
     def clean(self, text: str, *, title: str | None = None, site: str | None = None) -> Cleaned:
-        """Removes boilerplate from an article with one paragraph per line.
+        """Removes boilerplate from an article: whole lines, and segments inside the lines that remain.
 
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
         The title is evidence of the topic. The site, a name or URL, selects the templates.

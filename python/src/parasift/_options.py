@@ -19,6 +19,7 @@ class Options(TypedDict, total=False):
         keep_articles_with: Phrases that exempt an article from the topic filter.
         templates: A template file, or the result of learn_templates. Pass each article's site as well.
         drop_threshold: The spam probability at or above which a paragraph is removed.
+        whole_lines: Whether to remove only complete lines. By default, boilerplate inside a line is removed too.
     """
 
     model: str | os.PathLike[str] | None
@@ -36,10 +37,11 @@ class Options(TypedDict, total=False):
     largest_record: int | str | None
     templates: str | os.PathLike[str] | Templates | None
     drop_threshold: float | None
+    whole_lines: bool
 
 
 _FILES = ("model", "markup_model", "vectors", "templates")
-_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only")
+_SWITCHES = ("any_topic", "keep_other_languages", "body_only", "text_only", "whole_lines")
 _TOPIC_OPTIONS = ("any_topic", "topic_threshold", "keep_articles_with")
 
 

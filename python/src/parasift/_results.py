@@ -5,7 +5,7 @@ from typing import Any, Literal, NamedTuple
 
 
 class Span(NamedTuple):
-    """A removed paragraph, together with the line breaks that were removed with it.
+    """A removed paragraph or segment of one, together with the line breaks or spaces that were removed with it.
 
     Attributes:
         start: The index of its first character in the input or, for HTML, in the extracted text.
@@ -26,7 +26,7 @@ class Cleaned:
 
     Attributes:
         text: The text that remains. A failed article keeps its input.
-        removed: The number of paragraphs removed.
+        removed: The number of paragraphs and segments removed; 0 only if the text is unchanged.
         outcome: As in JSONL output, or "usual", "no-text" or "error".
         topic: "on-topic", "review", "off-topic" or "not-checked".
         topic_probability: None if the topic was not checked.
@@ -70,7 +70,7 @@ class Paragraph:
         text: The paragraph, without the whitespace around it.
         label: The most probable label, unless a phrase decided.
         probability: The probability of that label; 1 if a phrase decided.
-        decision: What cleaning does with it. Paragraphs marked for review are kept.
+        decision: What cleaning does with it. Paragraphs marked for review are kept. A kept one may lose segments.
         start: The index of its first character in the input or, for HTML, in the extracted text.
         end: The index after its last character.
         reason: Why it has this decision, such as "repeats earlier text" or "unlikely to be boilerplate".

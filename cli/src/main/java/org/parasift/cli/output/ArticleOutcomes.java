@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
 import org.parasift.classify.Model;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
@@ -45,7 +46,9 @@ public final class ArticleOutcomes {
     private long otherLanguage;
     private long garbled;
     private long errorPages;
+    private long segments;
     private long templateLines;
+    private long templateSegments;
 
     /** Creates a counter. An article is kept whole if less than the given fraction would remain; 0 disables this. */
     public ArticleOutcomes(double least) {
@@ -72,14 +75,26 @@ public final class ArticleOutcomes {
     public synchronized void count(CleanedArticle article) {
         tally(article.outcome());
         unchecked.count(article);
-        for (int i = 0; i < article.verdicts().size(); i++) {
-            boolean byTemplate = article.verdicts().get(i).basis() == Basis.TEMPLATE;
-            templateLines +=
-                    byTemplate && article.isRemoved(i) && article.rule(i).isEmpty() ? 1 : 0;
+        segments += article.removedSegmentCount();
+        if (article.outcome() != org.parasift.classify.Outcome.KEPT_WHOLE) {
+            countTemplates(article);
         }
         boolean dropped = article.isDroppedAsOffTopic();
         offTopicDropped += dropped ? 1 : 0;
         offTopic += dropped || article.topic().orElse(Topic.NOT_CHECKED).status() == Topic.Status.OFF_TOPIC ? 1 : 0;
+    }
+
+    private void countTemplates(CleanedArticle article) {
+        for (Verdict segment : article.segments()) {
+            if (segment.basis() != Basis.TEMPLATE || segment.decision() != Decision.DROP) {
+                continue;
+            }
+            if (article.isRemoved(segment.paragraph().index())) {
+                templateLines++;
+            } else {
+                templateSegments++;
+            }
+        }
     }
 
     /** Counts a record that an interrupted run finished, whose outcome is unknown. */
@@ -99,10 +114,21 @@ public final class ArticleOutcomes {
         }
     }
 
-    /** Reports the number of lines that site templates removed. */
+    /** Reports the number of lines and segments that site templates removed. */
     public synchronized void tellTemplates(Console console) {
         console.say("templates removed " + Figures.count(templateLines, "line")
-                + (resumed > 0 ? ", excluding the interrupted run" : ""));
+                + (templateSegments > 0 ? " and " + Figures.count(templateSegments, "segment") : "") + resumeNote());
+    }
+
+    private void tellSegments(Console console) {
+        if (segments > 0) {
+            console.say("segments  removed " + Figures.grouped(segments) + " inside lines" + resumeNote()
+                    + "; to remove only complete lines, use --whole-lines");
+        }
+    }
+
+    private String resumeNote() {
+        return resumed > 0 ? ", excluding the interrupted run" : "";
     }
 
     /** Reports the number of articles that were kept because of their language or charset. */
@@ -123,6 +149,7 @@ public final class ArticleOutcomes {
      * @param skipped whether dropped off-topic articles were left out of the output
      */
     public synchronized void tell(Console console, Model model, boolean skipped) {
+        tellSegments(console);
         tell(console);
         if (offTopic > 0 && (model.judgesSubject() || (skipped && offTopicDropped > 0))) {
             long kept = offTopic - offTopicDropped;

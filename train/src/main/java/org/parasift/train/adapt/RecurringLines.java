@@ -85,12 +85,13 @@ final class RecurringLines {
         return model.withTemplates(SiteTemplates.of(all));
     }
 
-    /** Counts the paragraphs that match a template. */
+    /** Counts the paragraphs that match a template, including those of flattened articles. */
     int countIn(List<Article> articles) {
         TemplateKeys keys = new TemplateKeys();
         Set<Long> known = new HashSet<>();
         templates.forEach(template -> known.add(TemplateIndex.key(template, keys)));
         return (int) articles.stream()
+                .map(ParagraphClassifier.of(base)::restoreLineBreaks)
                 .flatMap(article -> article.paragraphs().stream().map(article::text))
                 .filter(line -> !Collections.disjoint(known, keysOf(line, keys)))
                 .count();

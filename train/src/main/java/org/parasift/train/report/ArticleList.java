@@ -85,7 +85,8 @@ final class ArticleList {
         int count = article.verdicts().size();
         return IntStream.range(0, count)
                 .filter(p -> !article.isRemoved(p) || article.removedCount() == count)
-                .mapToObj(p -> article.original().text(p).strip())
+                .mapToObj(p -> article.isRemoved(p) ? article.original().text(p) : article.text(p))
+                .map(String::strip)
                 .toList();
     }
 

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
@@ -28,7 +27,6 @@ public final class CleaningReport {
     private static final int TRACKED = 20_000;
     private static final int ROWS = 30;
     private static final int ARTICLES = 15;
-    private static final int PARAGRAPHS = 150;
     private static final int CHARS = 300;
     private static final String TITLE = "Parasift cleaning report";
     private static final String OTHER = "(all others)";
@@ -51,6 +49,7 @@ public final class CleaningReport {
         long offTopic;
         long paragraphs;
         long removed;
+        long segments;
         long chars;
         long lostChars;
 
@@ -59,8 +58,14 @@ public final class CleaningReport {
             offTopic += other.offTopic;
             paragraphs += other.paragraphs;
             removed += other.removed;
+            segments += other.segments;
             chars += other.chars;
             lostChars += other.lostChars;
+        }
+
+        /** Returns the number of removed paragraphs and segments. */
+        long spans() {
+            return removed + segments;
         }
 
         String fraction() {
@@ -68,7 +73,7 @@ public final class CleaningReport {
         }
 
         List<String> row(String name) {
-            return List.of(name, Figures.count(articles), Figures.count(removed), fraction(), Figures.count(offTopic));
+            return List.of(name, Figures.count(articles), Figures.count(spans()), fraction(), Figures.count(offTopic));
         }
     }
 
@@ -95,16 +100,17 @@ public final class CleaningReport {
         own.articles = 1;
         own.offTopic = reported.isDropped() ? 1 : 0;
         own.paragraphs = article.verdicts().size();
+        own.segments = article.removedSegmentCount();
         own.chars = article.original().text().length();
         for (RemovedSpan span : article.removed()) {
             if (span.verdict().basis() == Basis.SUBJECT) {
                 continue;
             }
-            own.removed++;
+            own.removed += article.isRemoved(span.verdict().paragraph().index()) ? 1 : 0;
             own.lostChars += span.text().length();
-            String reason = reported.isByTemplate(span) ? TEMPLATE_REASON : span.reason();
+            String reason = span.verdict().basis() == Basis.TEMPLATE ? TEMPLATE_REASON : span.reason();
             reasons.merge(tracked(reasons, reason), 1L, Long::sum);
-            countLine(Html.cut(span.text().strip(), CHARS));
+            countLine(Html.cut(article.original().text(span.verdict().paragraph()), CHARS));
         }
         String name = reported.site().isEmpty() ? "(unknown site)" : reported.site();
         totals.add(own);
@@ -116,9 +122,9 @@ public final class CleaningReport {
 
         // Emptied articles are ranked separately, or they would crowd out all others.
         boolean empty = article.outcome() == Outcome.EMPTIED || article.outcome() == Outcome.ERROR_PAGE;
-        if (own.removed > 0) {
+        if (own.spans() > 0) {
             Ranking ranking = empty ? emptied : shortened;
-            ranking.add((double) own.lostChars, () -> excerpt(article)
+            ranking.add((double) own.lostChars, () -> Excerpt.of(article)
                     .and("id", Html.cut(reported.id(), CHARS))
                     .and("site", Html.cut(name, CHARS))
                     .and("lost", Figures.count(own.lostChars, "character"))
@@ -175,6 +181,7 @@ public final class CleaningReport {
                 .unlessZero("offTopic", totals.offTopic)
                 .and("removed", Figures.count(totals.removed))
                 .and("paragraphs", Figures.count(totals.paragraphs, "paragraph"))
+                .unlessZero("segments", totals.segments, "segment")
                 .and("fraction", totals.fraction())
                 .unlessZero("failed", failed, "record")
                 .and("outcomes", View.table(List.of("outcome", "articles"), outcomeRows))
@@ -201,34 +208,21 @@ public final class CleaningReport {
         }
     }
 
-    private static View excerpt(CleanedArticle article) {
-        Map<Integer, String> removed = new HashMap<>();
-        article.removed().forEach(span -> removed.put(span.verdict().paragraph().index(), span.reason()));
-        int count = article.verdicts().size();
-        List<View> shown = IntStream.range(0, count)
-                .filter(p -> count <= PARAGRAPHS || removed.containsKey(p))
-                .limit(PARAGRAPHS)
-                .mapToObj(p -> View.of("text", Html.cut(article.original().text(p), CHARS))
-                        .and("reason", Html.cut(removed.getOrDefault(p, ""), CHARS)))
-                .toList();
-        return View.of("paragraphs", shown).unlessZero("omitted", count - shown.size(), "other paragraph");
-    }
-
     private List<View> reasonBars() {
         Map<String, Long> shown = new LinkedHashMap<>();
         top(reasons, count -> count).forEach(reason -> shown.put(reason.getKey(), reason.getValue()));
-        shown.put(OTHER, totals.removed - shown.values().stream().reduce(0L, Long::sum));
+        shown.put(OTHER, totals.spans() - shown.values().stream().reduce(0L, Long::sum));
         return shown.entrySet().stream()
                 .filter(row -> row.getValue() > 0)
                 .map(row ->
-                        View.bar(row.getKey(), (double) row.getValue() / totals.removed, Figures.count(row.getValue())))
+                        View.bar(row.getKey(), (double) row.getValue() / totals.spans(), Figures.count(row.getValue())))
                 .toList();
     }
 
     private View siteTable() {
         Map<String, Totals> rest = new HashMap<>(sites);
         List<List<String>> rows = new ArrayList<>();
-        for (Map.Entry<String, Totals> site : top(sites, each -> each.removed)) {
+        for (Map.Entry<String, Totals> site : top(sites, Totals::spans)) {
             rows.add(site.getValue().row(site.getKey()));
             rest.remove(site.getKey());
         }
@@ -237,8 +231,8 @@ public final class CleaningReport {
             rest.values().forEach(others::add);
             rows.add(others.row(OTHER));
         }
-        return View.table(
-                List.of("site", "articles", "paragraphs removed", "text removed", "off-topic articles"), rows);
+        String removed = totals.segments == 0 ? "paragraphs removed" : "paragraphs and segments removed";
+        return View.table(List.of("site", "articles", removed, "text removed", "off-topic articles"), rows);
     }
 
     private static <V> List<Map.Entry<String, V>> top(Map<String, V> counts, ToLongFunction<V> size) {

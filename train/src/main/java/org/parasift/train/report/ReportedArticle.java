@@ -6,7 +6,6 @@ import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
-import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
@@ -42,15 +41,9 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
     /** Returns the template behind each line that one removed. Like {@link #of}, it is fastest on the cleaning thread. */
     public List<Template> removingTemplates() {
         return anyTopic.removed().stream()
-                .filter(this::isByTemplate)
+                .filter(span -> span.verdict().basis() == Basis.TEMPLATE)
                 .flatMap(span -> anyTopic.template(span.verdict().paragraph().index()).stream())
                 .toList();
-    }
-
-    /** Returns whether a template, rather than a phrase rule or the model, removed a span of {@link #anyTopic}. */
-    boolean isByTemplate(RemovedSpan span) {
-        return span.verdict().basis() == Basis.TEMPLATE
-                && anyTopic.rule(span.verdict().paragraph().index()).isEmpty();
     }
 
     Topic topic() {

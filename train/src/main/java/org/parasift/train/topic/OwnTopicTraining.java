@@ -122,9 +122,10 @@ public record OwnTopicTraining(Model base, String name, VectorTable vectors, dou
         return new Result(model, onTopic, kept, offTopic, dropped, warnings);
     }
 
-    /** Removes an article's boilerplate, which would teach the site instead of the topic. */
+    /** Removes the lines of boilerplate, which would teach the site instead of the topic. The filter also reads whole lines. */
     private static TopicArticle story(ParagraphClassifier classifier, int index, TopicExample example) {
         String story = ArticleCleaner.of(example.configure(classifier).anyTopic())
+                .wholeLines()
                 .clean(example.article())
                 .text();
         TopicLabel label = example.onTopic() ? TopicLabel.GEOPOLITICS : TopicLabel.OTHER;

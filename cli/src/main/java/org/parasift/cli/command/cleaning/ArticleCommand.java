@@ -19,6 +19,7 @@ import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.command.options.SingleOutputOption.FilesBody;
 import org.parasift.cli.internal.TemplateCoverage;
+import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.ArticleOutcomes;
 import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.internal.markup.MarkupChoice;
@@ -47,20 +48,24 @@ abstract class ArticleCommand extends BaseCommand {
     private final MarkupOptions markup = new MarkupOptions();
 
     @Mixin
+    private final WholeLinesOption wholeLines = new WholeLinesOption();
+
+    @Mixin
     private final RescueOptions rescueOptions = new RescueOptions();
 
     @Option(
             names = "--keep",
             paramLabel = "PHRASE",
             converter = RescueOptions.Phrase.class,
-            description = "Always keep paragraphs that contain this phrase. Can be repeated.")
+            description = "Always keep paragraphs and segments that contain this phrase. Can be repeated.")
     List<String> keep = new ArrayList<>();
 
     @Option(
             names = "--drop",
             paramLabel = "PHRASE",
             converter = RescueOptions.Phrase.class,
-            description = "Drop paragraphs that contain this phrase, unless --keep matches too. Can be repeated.")
+            description =
+                    "Drop paragraphs and segments that contain this phrase, unless --keep matches too. Can be repeated.")
     List<String> drop = new ArrayList<>();
 
     @Option(names = "--keep-file", paramLabel = "FILE", description = "Read --keep phrases from a file, one per line.")
@@ -86,7 +91,7 @@ abstract class ArticleCommand extends BaseCommand {
         readPhrases(keepFiles, keep);
         readPhrases(dropFiles, drop);
         rescue = rescueOptions.read();
-        cleaner = rescue.applyTo(ArticleCleaner.of(classifier))
+        cleaner = rescue.applyTo(wholeLines.applyTo(ArticleCleaner.of(classifier)))
                 .keep(keep.toArray(String[]::new))
                 .drop(drop.toArray(String[]::new));
     }
@@ -102,7 +107,7 @@ abstract class ArticleCommand extends BaseCommand {
         Stream<String> rules =
                 Stream.concat(keep.stream().map("keep "::concat), drop.stream().map("drop "::concat));
         return input.text() + " " + ModelOption.fingerprint(classifier.model()) + pages.text()
-                + (hasPhrases() ? " " + rules.toList() : "") + rescue.text();
+                + (hasPhrases() ? " " + rules.toList() : "") + rescue.text() + wholeLines.text();
     }
 
     final DetailedRecords detailedRecords() {

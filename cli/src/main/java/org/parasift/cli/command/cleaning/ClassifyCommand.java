@@ -17,6 +17,7 @@ import org.parasift.io.document.PredictionFormat;
 import org.parasift.io.internal.write.JsonArray;
 import org.parasift.io.internal.write.PredictedRows;
 import org.parasift.io.internal.write.PredictionRecords;
+import org.parasift.io.internal.write.PredictionUnit;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.train.corpus.MultiLabelCorpus;
 import picocli.CommandLine.Command;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Option;
                   parasift classify article.txt
                   cat article.txt | parasift classify -
                   parasift classify article.txt --to text -m model/parasift.psm
+                  parasift classify articles.csv --segments
                   parasift classify texts.txt --from lines --to labels -o labels.txt
                   parasift classify crawl.warc.gz --to jsonl -o crawl.jsonl --resume""")
 public final class ClassifyCommand extends ArticleCommand {
@@ -53,6 +55,13 @@ public final class ClassifyCommand extends ArticleCommand {
             description = "Add a reason and the probabilities of all labels to each paragraph of JSON output.")
     private boolean details;
 
+    @Option(
+            names = "--segments",
+            description =
+                    "Write a prediction for every segment, which is a part of a line that 'clean' can remove on its"
+                            + " own. The column segment numbers them within each line.")
+    private boolean segments;
+
     private final SplitRows splitRows = new SplitRows();
 
     @Override
@@ -71,7 +80,7 @@ public final class ClassifyCommand extends ArticleCommand {
             return;
         }
         load();
-        String flags = (details ? " details" : "") + (csvSafe ? " safe" : "");
+        String flags = (details ? " details" : "") + (csvSafe ? " safe" : "") + (segments ? " segments" : "");
         write(List.of(), () -> "classify " + to + flags + " " + settings(), this::classify);
     }
 
@@ -80,12 +89,12 @@ public final class ClassifyCommand extends ArticleCommand {
         PredictionRecords records =
                 new PredictionRecords(to, hasPhrases(), csvSafe, files == null && console.isColoured());
         if (files == null || files.records() == 0) {
-            out.write(records.header());
+            out.write(records.header(unit()));
         }
         boolean modelOnly = !hasPhrases()
                 && rescue.isEmpty()
                 && classifier.model().templates().isEmpty();
-        if (to == PredictionFormat.LABELS && input.isLines() && modelOnly) {
+        if (to == PredictionFormat.LABELS && input.isLines() && modelOnly && !segments) {
             exitCode = new LineRun(console, input, classifier).run(out, files);
             return;
         }
@@ -110,6 +119,7 @@ public final class ClassifyCommand extends ArticleCommand {
                 to == PredictionFormat.LABELS,
                 model.shown() + " is a multi-label model; use 'parasift predict' or add --to labels");
         check(!hasRules(), "phrase rules and topic exemptions do not apply to a multi-label model");
+        check(!segments, "--segments does not apply to a multi-label model");
         input.readFor(multiLabel.manifest());
         Supplier<String> settings = () -> "classify " + input.text() + " " + ModelOption.fingerprint(multiLabel);
         write(List.of(), settings, files -> {
@@ -142,10 +152,14 @@ public final class ClassifyCommand extends ArticleCommand {
 
     private String record(PredictionRecords records, Document document) {
         if (!(document instanceof Document.Text text)) {
-            return records.of((Document.Failed) document);
+            return records.of((Document.Failed) document, unit());
         }
         CleanedArticle result = text.clean(cleaner);
         outcomes.count(result);
-        return details ? detailedRecords().predictions(text, result) : records.of(text, result);
+        return details ? detailedRecords().predictions(text, result, unit()) : records.of(text, result, unit());
+    }
+
+    private PredictionUnit unit() {
+        return segments ? PredictionUnit.SEGMENT : PredictionUnit.PARAGRAPH;
     }
 }

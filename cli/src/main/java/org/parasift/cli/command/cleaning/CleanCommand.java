@@ -36,8 +36,8 @@ import picocli.CommandLine.Option;
         name = "clean",
         header = "Removes boilerplate from articles.",
         description =
-                "Writes each article without the paragraphs that the model drops. Paragraphs marked for review are"
-                        + " kept. Table and JSONL output keep every input column.",
+                "Writes each article without the paragraphs that the model drops, and without boilerplate inside the"
+                        + " remaining lines. Paragraphs marked for review are kept. Table and JSONL output keep every input column.",
         footer = """
                 With --removed, 'restore' rebuilds text files, and tables or JSON written as csv, tsv, json or jsonl, byte \
                 for byte. Compressed input is restored decompressed, and pages and crawls as their extracted text.
@@ -83,8 +83,8 @@ public final class CleanCommand extends ArticleCommand {
     @Option(
             names = "--results",
             description =
-                    "Add each article's outcome, topic, topic probability and number of removed paragraphs as columns"
-                            + " of CSV and TSV output. JSON output always has them.")
+                    "Add each article's outcome, topic, topic probability and number of removed paragraphs and segments as"
+                            + " columns of CSV and TSV output. JSON output always has them.")
     private boolean results;
 
     @Option(

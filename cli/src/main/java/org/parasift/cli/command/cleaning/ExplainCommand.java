@@ -2,7 +2,9 @@ package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Link;
@@ -20,6 +23,7 @@ import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Reason;
+import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.TopicModel;
@@ -32,6 +36,7 @@ import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.InputOptions;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.internal.TemplateCoverage;
+import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.Documents;
@@ -40,6 +45,7 @@ import org.parasift.io.internal.markup.MarkupChoice;
 import org.parasift.io.internal.read.InputFiles;
 import org.parasift.io.internal.write.Rescue;
 import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.report.Context;
 import picocli.CommandLine.Command;
@@ -49,7 +55,7 @@ import picocli.CommandLine.Option;
 /** Explains predictions by their strongest feature contributions. */
 @Command(name = "explain", header = "Shows why an article or paragraph gets its prediction.", footer = """
 
-                Each article starts with its topic and the words behind it. For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets.
+                Each article starts with its topic and the words behind it. For each paragraph, the output has its text, probability, thresholds and decision, then the feature contributions, strongest first. They add up to the score on the last line; positive ones support the label named there. Feature names are in brackets. A line that is divided into segments is followed by the explanation of each.
 
                 Examples:
                   parasift explain article.txt --paragraph 3
@@ -64,6 +70,9 @@ public final class ExplainCommand extends BaseCommand {
 
     @Mixin
     private final MarkupOptions markup = new MarkupOptions();
+
+    @Mixin
+    private final WholeLinesOption wholeLines = new WholeLinesOption();
 
     @Option(
             names = "--id",
@@ -209,7 +218,8 @@ public final class ExplainCommand extends BaseCommand {
         topic.ifPresent(found -> explainTopic(text, document, configured, found));
         // Older models have no topic model; their topic score is explained with each paragraph.
         ParagraphClassifier own = topic.isPresent() ? configured.anyTopic() : configured;
-        CleanedArticle cleaned = ArticleCleaner.of(own).clean(article);
+        CleanedArticle cleaned = wholeLines.applyTo(ArticleCleaner.of(own)).clean(article);
+        Map<Integer, String> segments = explainSegments(document, own, cleaned);
         IntFunction<List<String>> around = context.of(article);
         for (Explanation why : paragraph == null ? own.explain(article) : List.of(own.explain(article, paragraph))) {
             int index = why.verdict().paragraph().index();
@@ -223,6 +233,44 @@ public final class ExplainCommand extends BaseCommand {
             } else {
                 explain(text, classifier.model(), why, around.apply(index));
             }
+            boolean isDropped = verdicts.get(index).decision() == Decision.DROP;
+            if (segments.containsKey(index)) {
+                text.append(isDropped ? "segments without the topic filter:\n\n" : "")
+                        .append(segments.get(index));
+            }
+        }
+        return text.toString();
+    }
+
+    /** Returns the explanation of its segments for each paragraph that has several. */
+    private Map<Integer, String> explainSegments(
+            Document.Text document, ParagraphClassifier classifier, CleanedArticle cleaned) {
+        if (cleaned.segments().size() == cleaned.verdicts().size()) {
+            return Map.of();
+        }
+        Map<Paragraph, String> removed = cleaned.removed().stream()
+                .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
+        Map<Integer, List<Explanation>> byParagraph = classifier.explainSegments(document.article()).stream()
+                .collect(Collectors.groupingBy(why -> why.verdict().paragraph().index()));
+        byParagraph.values().removeIf(segments -> segments.size() == 1);
+        Map<Integer, String> explained = new HashMap<>();
+        byParagraph.forEach(
+                (index, segments) -> explained.put(index, describe(document, classifier.model(), segments, removed)));
+        return explained;
+    }
+
+    private String describe(
+            Document.Text document, Model read, List<Explanation> segments, Map<Paragraph, String> removalReasons) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < segments.size(); i++) {
+            Verdict verdict = segments.get(i).verdict();
+            Paragraph span = verdict.paragraph();
+            text.append(document.id() + ", paragraph " + span.index() + ", segment " + i + " (offsets " + span.start()
+                    + " to " + span.end() + "): " + document.article().text(span) + "\n");
+            text.append(verdict.label() + ", probability " + Figures.probability(verdict.probability()) + "; decision "
+                    + verdict.decision() + (removalReasons.containsKey(span) ? ": " + removalReasons.get(span) : "")
+                    + "\n");
+            explain(text, read, segments.get(i), List.of());
         }
         return text.toString();
     }

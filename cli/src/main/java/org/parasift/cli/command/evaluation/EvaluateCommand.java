@@ -1,5 +1,6 @@
 package org.parasift.cli.command.evaluation;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.Model;
 import org.parasift.classify.MultiLabelClassifier;
 import org.parasift.classify.ParagraphClassifier;
@@ -16,6 +18,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.BaseCommand;
 import org.parasift.cli.command.options.DataOptions;
 import org.parasift.cli.command.options.ReportOption;
+import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Figures;
 import org.parasift.cli.output.MultiLabelText;
 import org.parasift.cli.output.ScoreTable;
@@ -25,6 +28,7 @@ import org.parasift.train.corpus.MultiLabelCorpus;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Intervals;
 import org.parasift.train.eval.MultiLabelScores;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.TrainedOn;
 import org.parasift.train.report.Findings;
 import org.parasift.train.report.Report;
@@ -37,8 +41,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "evaluate",
         header = "Scores a model on labelled data.",
-        description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines. Articles"
-                + " that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
+        description = "Reports precision, recall, F1 and calibration for a model and for rule-based baselines, and the"
+                + " fraction of each label's characters that 'clean' removes. Articles that the model was trained on are excluded. For a multi-label model, reports micro and macro F1 and"
                 + " the scores of each label.",
         footer = """
 
@@ -51,6 +55,9 @@ public final class EvaluateCommand extends BaseCommand {
 
     @Mixin
     private final ModelOption model = new ModelOption();
+
+    @Mixin
+    private final WholeLinesOption wholeLines = new WholeLinesOption();
 
     @Mixin
     private final JsonOption json = new JsonOption();
@@ -84,14 +91,27 @@ public final class EvaluateCommand extends BaseCommand {
         Intervals intervals = json.isWanted() || report.isWanted() ? Intervals.ALL : Intervals.OF_COUNTS;
         Evaluation.Judged result = Evaluation.judged(classifier, corpus, intervals);
         Evaluation evaluation = result.evaluation();
+        Optional<RemovedCharacters> removed = evaluation.decided().map(any -> removedCharacters(classifier, result));
+        String text = text(corpus, evaluation)
+                + removed.map(counts -> "\n" + counts.text()).orElse("");
         if (report.instead()) {
-            console.say(text(corpus, evaluation).stripTrailing());
+            console.say(text.stripTrailing());
         } else {
-            json.write(console, text(corpus, evaluation), evaluation::toJson);
+            json.write(console, text, () -> {
+                ObjectNode figures = evaluation.toJson();
+                removed.ifPresent(counts -> counts.addTo(figures));
+                return figures;
+            });
         }
         if (report.isWanted()) {
             report.write(console, page(classifier.model(), corpus, result).html());
         }
+    }
+
+    private RemovedCharacters removedCharacters(ParagraphClassifier classifier, Evaluation.Judged result) {
+        return RemovedCharacters.of(
+                wholeLines.applyTo(ArticleCleaner.of(classifier)),
+                result.predictions().stream().map(Prediction::example).toList());
     }
 
     private void evaluate(MultiLabelClassifier classifier) throws IOException {

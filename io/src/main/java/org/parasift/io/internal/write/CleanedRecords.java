@@ -11,6 +11,7 @@ import org.parasift.classify.CleanedArticle;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.io.JsonWriter;
 import org.parasift.train.io.TableRow;
 
@@ -128,9 +129,7 @@ public final class CleanedRecords {
         String rest = result.text();
         StringBuilder out = new StringBuilder(head);
         for (int i = 0; i < rows.size(); i++) {
-            String cell = paragraphs.isEmpty()
-                    ? rest
-                    : paragraphs.get(i) >= 0 && result.isRemoved(paragraphs.get(i)) ? "" : null;
+            String cell = paragraphs.isEmpty() ? rest : paragraphCell(rows.get(i), paragraphs.get(i), result);
             String line = omits(result) ? "" : into.line(rows.get(i), cell, result, where);
             out.append(file.isEmpty() ? into.inOrder(rows.get(i), line) : line);
         }
@@ -175,5 +174,23 @@ public final class CleanedRecords {
             log.put("source", Base64.getEncoder().encodeToString(source));
         }
         return new Entry(written, log + "\n");
+    }
+
+    /** Returns the text cell of a row that holds one paragraph, or null if it is unchanged. A blank row has the index -1. */
+    private static @Nullable String paragraphCell(TableRow row, int paragraph, CleanedArticle result) {
+        if (paragraph < 0) {
+            return null;
+        }
+        if (result.isRemoved(paragraph)) {
+            return "";
+        }
+        String whole = result.original().text(paragraph);
+        String rest = result.text(paragraph);
+        if (rest.equals(whole)) {
+            return null;
+        }
+        // The whitespace around the paragraph stays. A cell with markup is replaced by its text.
+        String cell = row.cell(row.header().text());
+        return ParagraphSplitter.trim(cell).equals(whole) ? cell.replace(whole, rest) : rest;
     }
 }

@@ -205,7 +205,7 @@ final class CleanedTable {
                 result.outcome().field(),
                 result.topic().map(topic -> topic.status().field()).orElse(""),
                 probability.isPresent() ? Decimals.probability(probability.getAsDouble()) : "",
-                Integer.toString(result.removedCount()));
+                Integer.toString(Removals.count(result)));
     }
 
     private String format(List<String> cells, List<String> results) {

@@ -7,9 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Probabilities;
-import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
+import org.parasift.io.internal.write.PredictionUnit.Row;
+import org.parasift.text.Paragraph;
 import org.parasift.train.io.JsonObject;
 import org.parasift.train.io.JsonWriter;
 
@@ -23,20 +24,24 @@ import org.parasift.train.io.JsonWriter;
  * @param dropLabel the label of the paragraphs that the model removes
  */
 public record DetailedRecords(String dropLabel) {
-    /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
+    /** Formats the predictions for an article's paragraphs. */
     public String predictions(Document.Text document, CleanedArticle result) {
-        Map<Integer, String> removalReasons = result.removed().stream()
-                .collect(Collectors.toMap(span -> span.verdict().paragraph().index(), RemovedSpan::reason));
-        List<JsonWriter> paragraphs = new ArrayList<>();
-        for (Verdict verdict : result.verdicts()) {
-            int index = verdict.paragraph().index();
-            String reason =
-                    removalReasons.getOrDefault(index, result.rule(index).orElse(reasonToKeep(verdict)));
-            paragraphs.add(PredictionRecords.paragraph(document, verdict, reason)
+        return predictions(document, result, PredictionUnit.PARAGRAPH);
+    }
+
+    /** Formats the predictions for an article, each with a reason and the probabilities of all labels. */
+    public String predictions(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+        Map<Paragraph, String> removalReasons = PredictionUnit.removalReasons(result);
+        List<JsonWriter> rows = new ArrayList<>();
+        for (Row row : unit.rows(result)) {
+            Verdict verdict = row.verdict();
+            String otherwise = row.rule().isEmpty() ? reasonToKeep(verdict) : row.rule();
+            String reason = removalReasons.getOrDefault(verdict.paragraph(), otherwise);
+            rows.add(PredictionRecords.object(document, row, unit, reason)
                     .putJson("probabilities", object(verdict.probabilities())));
         }
         return JsonRecords.done(
-                document, Optional.empty(), start(document, result).put("paragraphs", paragraphs));
+                document, Optional.empty(), start(document, result).put(unit.field, rows));
     }
 
     /** Formats a cleaned article with the offsets of each removed span and the reason for its removal. */

@@ -51,7 +51,7 @@ public final class JsonRecords {
         return done(
                 document,
                 Optional.of(text),
-                withArticleResult(ok(document).put("removed", result.removedCount()), result));
+                withArticleResult(ok(document).put("removed", Removals.count(result)), result));
     }
 
     /** Formats a record without changes or results. One that is neither an object nor a row has its id and text. */

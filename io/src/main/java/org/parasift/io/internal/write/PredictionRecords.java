@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Decision;
 import org.parasift.classify.Verdict;
@@ -12,10 +11,11 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.Layout;
 import org.parasift.io.document.PredictionFormat;
+import org.parasift.io.internal.write.PredictionUnit.Row;
 import org.parasift.train.io.JsonWriter;
 
 /**
- * Formats per-paragraph predictions. Immutable.
+ * Formats the predictions for paragraphs or segments. Immutable.
  *
  * @param format the output format
  * @param reasons whether CSV has a column for the phrase rule that applied
@@ -26,73 +26,109 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
     /** Replaces the label or decision of a record that cannot be read. */
     public static final String ERROR = "ERROR";
 
-    /** Returns the header line, or an empty string if the format has none. */
+    private static final int SEGMENT_COLUMN = 2;
+
+    /** Returns the header line for paragraphs. */
     public String header() {
-        return format == PredictionFormat.CSV || format == PredictionFormat.TSV
-                ? withReason(
-                        row("article", "index", "start", "end", "label", "probability", "decision", "text"), "reason")
-                : "";
+        return header(PredictionUnit.PARAGRAPH);
+    }
+
+    /** Returns the header line, or an empty string if the format has none. */
+    public String header(PredictionUnit unit) {
+        if (format != PredictionFormat.CSV && format != PredictionFormat.TSV) {
+            return "";
+        }
+        return row(
+                unit,
+                List.of(
+                        "article",
+                        "index",
+                        "segment",
+                        "start",
+                        "end",
+                        "label",
+                        "probability",
+                        "decision",
+                        "text",
+                        "reason"));
+    }
+
+    /** Formats the predictions for an article's paragraphs. */
+    public String of(Document.Text text, CleanedArticle result) {
+        return of(text, result, PredictionUnit.PARAGRAPH);
     }
 
     /** Formats the predictions for an article. */
-    public String of(Document.Text text, CleanedArticle result) {
+    public String of(Document.Text text, CleanedArticle result, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV -> csv(text, result);
-            case JSONL, JSON -> json(text, result);
-            case TEXT -> aligned(text, result);
-            case LABELS -> labels(result.verdicts());
+            case CSV, TSV -> csv(text, result, unit);
+            case JSONL, JSON -> json(text, result, unit);
+            case TEXT -> aligned(text, unit.rows(result), unit);
+            case LABELS -> labels(unit.rows(result));
         };
     }
 
-    /** Formats a record that could not be read. */
+    /** Formats a record that could not be read, among the predictions for paragraphs. */
     public String of(Document.Failed failure) {
+        return of(failure, PredictionUnit.PARAGRAPH);
+    }
+
+    /** Formats a record that could not be read. */
+    public String of(Document.Failed failure, PredictionUnit unit) {
         return switch (format) {
-            case CSV, TSV -> withReason(row(safe(failure.id()), "", "", "", "", "", ERROR, safe(failure.reason())), "");
+            case CSV, TSV ->
+                row(unit, List.of(safe(failure.id()), "", "", "", "", "", "", ERROR, safe(failure.reason()), ""));
             case JSONL, JSON -> JsonRecords.failed(failure.id(), failure.reason());
             case TEXT -> failure.id() + "\n       ERROR   " + failure.reason() + "\n\n";
             case LABELS -> ERROR + "\n";
         };
     }
 
-    /** Formats a line with an extra column for the phrase rule that applied. */
-    private String withReason(String line, String reason) {
+    /** Formats a line from the values of all columns. It leaves out the segment and the reason unless they are wanted. */
+    private String row(PredictionUnit unit, List<?> all) {
+        int reason = all.size() - 1;
+        List<Object> values = new ArrayList<>(all.subList(0, reason));
+        if (unit == PredictionUnit.PARAGRAPH) {
+            values.remove(SEGMENT_COLUMN);
+        }
+        String line = line(values);
         String separator = format == PredictionFormat.TSV ? "\t" : ",";
-        return !reasons ? line : line.substring(0, line.length() - 1) + separator + row(reason);
+        return !reasons ? line : line.substring(0, line.length() - 1) + separator + line(List.of(all.get(reason)));
     }
 
-    private String row(Object... values) {
+    private String line(List<?> values) {
         return format == PredictionFormat.TSV
-                ? Stream.of(values)
+                ? values.stream()
                         .map(value -> CleanedTable.quote(value.toString(), '\t'))
                         .collect(Collectors.joining("\t", "", "\n"))
-                : Csv.line(values);
+                : Csv.line(values.toArray());
     }
 
-    private String csv(Document.Text document, CleanedArticle result) {
+    private String csv(Document.Text document, CleanedArticle result, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder();
-        for (Verdict verdict : result.verdicts()) {
-            String line = row(
+        for (Row row : unit.rows(result)) {
+            Verdict verdict = row.verdict();
+            List<?> values = List.of(
                     safe(document.id()),
                     verdict.paragraph().index(),
+                    row.segment(),
                     verdict.paragraph().start(),
                     verdict.paragraph().end(),
                     safe(verdict.label()),
                     Decimals.probability(verdict.probability()),
                     verdict.decision(),
-                    safe(document.article().text(verdict.paragraph())));
-            lines.append(
-                    withReason(line, result.rule(verdict.paragraph().index()).orElse("")));
+                    safe(document.article().text(verdict.paragraph())),
+                    row.rule());
+            lines.append(row(unit, values));
         }
         return lines.toString();
     }
 
-    private static String json(Document.Text document, CleanedArticle result) {
-        List<JsonWriter> paragraphs = new ArrayList<>();
-        for (Verdict verdict : result.verdicts()) {
-            String reason = result.rule(verdict.paragraph().index()).orElse("");
-            paragraphs.add(paragraph(document, verdict, reason));
-        }
-        JsonWriter ours = start(document).put("paragraphs", paragraphs);
+    private static String json(Document.Text document, CleanedArticle result, PredictionUnit unit) {
+        List<JsonWriter> rows = unit.rows(result).stream()
+                .map(row -> object(document, row, unit, row.rule()))
+                .toList();
+        JsonWriter ours = start(document).put(unit.field, rows);
         return JsonRecords.done(document, Optional.empty(), JsonRecords.withArticleResult(ours, result));
     }
 
@@ -105,32 +141,36 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return ours;
     }
 
-    /** Formats the prediction for a paragraph as JSON, omitting an empty reason. */
-    static JsonWriter paragraph(Document.Text document, Verdict verdict, String reason) {
-        JsonWriter paragraph = new JsonWriter()
-                .put("index", verdict.paragraph().index())
-                .put("start", verdict.paragraph().start())
+    /** Formats a prediction as JSON, omitting an empty reason. */
+    static JsonWriter object(Document.Text document, Row row, PredictionUnit unit, String reason) {
+        Verdict verdict = row.verdict();
+        JsonWriter object = new JsonWriter().put("index", verdict.paragraph().index());
+        if (unit == PredictionUnit.SEGMENT) {
+            object.put("segment", row.segment());
+        }
+        object.put("start", verdict.paragraph().start())
                 .put("end", verdict.paragraph().end())
                 .put("label", verdict.label())
                 .putJson("probability", Decimals.probability(verdict.probability()))
                 .put("decision", verdict.decision().toString());
-        return (reason.isEmpty() ? paragraph : paragraph.put("reason", reason))
+        return (reason.isEmpty() ? object : object.put("reason", reason))
                 .put("text", document.article().text(verdict.paragraph()));
     }
 
-    private String aligned(Document.Text document, CleanedArticle result) {
+    private String aligned(Document.Text document, List<Row> rows, PredictionUnit unit) {
         StringBuilder lines = new StringBuilder(document.id());
         if (document.origin().format() == Format.TEXT) {
             lines.append("  (").append(Layout.of(document.article()).words()).append(')');
         }
         lines.append('\n');
-        int width = result.verdicts().stream()
-                .mapToInt(v -> v.label().length())
+        int width = rows.stream()
+                .mapToInt(row -> row.verdict().label().length())
                 .max()
                 .orElse(0);
-        for (Verdict verdict : result.verdicts()) {
-            String reason = result.rule(verdict.paragraph().index()).orElse("");
-            String index = Integer.toString(verdict.paragraph().index());
+        for (Row row : rows) {
+            Verdict verdict = row.verdict();
+            String reason = row.rule();
+            String index = verdict.paragraph().index() + (unit == PredictionUnit.SEGMENT ? "." + row.segment() : "");
             lines.append(" ".repeat(Math.max(1, 5 - index.length())))
                     .append(index)
                     .append("  ")
@@ -147,9 +187,9 @@ public record PredictionRecords(PredictionFormat format, boolean reasons, boolea
         return lines.append('\n').toString();
     }
 
-    private static String labels(List<Verdict> verdicts) {
-        return verdicts.stream()
-                .map(verdict -> verdict.label().replaceAll("\\R", " ") + "\n")
+    private static String labels(List<Row> rows) {
+        return rows.stream()
+                .map(row -> row.verdict().label().replaceAll("\\R", " ") + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -1,0 +1,83 @@
+package org.parasift.io.internal.write;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
+import org.parasift.classify.RemovedSpan;
+import org.parasift.classify.Verdict;
+import org.parasift.text.Paragraph;
+
+/** What one row of predictions describes. */
+public enum PredictionUnit {
+    /** A whole paragraph. */
+    PARAGRAPH("paragraphs"),
+    /** A segment of a paragraph. Most paragraphs are one segment. */
+    SEGMENT("segments");
+
+    private static final String PHRASE = "phrase: ";
+
+    /** The JSON field that lists the rows. */
+    final String field;
+
+    /**
+     * A prediction to write.
+     *
+     * @param segment the zero-based position within its paragraph
+     * @param rule the phrase rule that decided it, or an empty string
+     */
+    record Row(Verdict verdict, int segment, String rule) {}
+
+    PredictionUnit(String field) {
+        this.field = field;
+    }
+
+    /** Returns the rows of an article in text order. */
+    List<Row> rows(CleanedArticle result) {
+        return this == PARAGRAPH ? paragraphs(result) : segments(result);
+    }
+
+    /** Returns the reason for each removal, by the position of the paragraph or segment. */
+    static Map<Paragraph, String> removalReasons(CleanedArticle result) {
+        return result.removed().stream()
+                .collect(Collectors.toMap(span -> span.verdict().paragraph(), RemovedSpan::reason));
+    }
+
+    private static List<Row> paragraphs(CleanedArticle result) {
+        return result.verdicts().stream()
+                .map(verdict -> new Row(
+                        verdict, 0, result.rule(verdict.paragraph().index()).orElse("")))
+                .toList();
+    }
+
+    private static List<Row> segments(CleanedArticle result) {
+        boolean mayHaveRules = result.segments().stream().anyMatch(PredictionUnit::isCertain);
+        Map<Paragraph, String> reasons = mayHaveRules ? removalReasons(result) : Map.of();
+        List<Row> rows = new ArrayList<>();
+        int previous = -1;
+        int segment = 0;
+        for (Verdict verdict : result.segments()) {
+            int paragraph = verdict.paragraph().index();
+            segment = paragraph == previous ? segment + 1 : 0;
+            previous = paragraph;
+            rows.add(new Row(verdict, segment, isCertain(verdict) ? rule(result, verdict, reasons) : ""));
+        }
+        return rows;
+    }
+
+    /** A phrase rule gives the probability 1. */
+    private static boolean isCertain(Verdict verdict) {
+        return verdict.probability() == 1;
+    }
+
+    /** A keep phrase also decides the segment's paragraph, whereas a drop phrase appears only in the removal. */
+    private static String rule(CleanedArticle result, Verdict segment, Map<Paragraph, String> removalReasons) {
+        if (segment.decision() != Decision.DROP) {
+            return result.rule(segment.paragraph().index()).orElse("");
+        }
+        String reason = removalReasons.getOrDefault(segment.paragraph(), "");
+        return reason.startsWith(PHRASE) ? reason : "";
+    }
+}
