@@ -23,6 +23,7 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.RescueOptions;
 import org.parasift.cli.internal.LearningSummary;
 import org.parasift.cli.internal.TemplateCoverage;
+import org.parasift.cli.internal.WholeLinesOption;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
 import org.parasift.io.document.ReadOptions;
@@ -82,6 +83,15 @@ public final class ClassifyCorpus implements Callable<Integer> {
 
     @Mixin
     private final RescueOptions rescueOptions = new RescueOptions();
+
+    @Mixin
+    private final WholeLinesOption wholeLines = new WholeLinesOption();
+
+    @Option(
+            names = "--spans",
+            description = "Add the column spans, with the index, start, end, reason and text of each removed paragraph"
+                    + " or segment.")
+    private boolean spans;
 
     @Option(
             names = "--skip-off-topic",
@@ -225,7 +235,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
         List<CorpusFile> files = CorpusFile.find(names.subList(0, names.size() - 1), configuration, notices);
         console.tell(notices, 0);
         String command = (articles.readOptions() + " " + partSize + " " + learnTemplates + " " + to + " "
-                        + ModelOption.fingerprint(read) + pages.text() + rescue.text()
+                        + ModelOption.fingerprint(read) + pages.text() + rescue.text() + wholeLines.text()
+                        + (spans ? " spans" : "")
                         + (skipOffTopic ? " skip " + rejects : "") + " " + CorpusFile.checksum(files))
                 .replace('\n', ' ');
         if (output.isComplete(command)) {
@@ -238,7 +249,8 @@ public final class ClassifyCorpus implements Callable<Integer> {
         CorpusRun run = new CorpusRun(
                 spark,
                 articles.readOptions(),
-                SharedModel.of(shared, pages, rescue, coverage.sites(), spark),
+                SharedModel.of(
+                        shared, pages, rescue, coverage.sites(), CleaningOption.of(wholeLines.isSet(), spans), spark),
                 output,
                 skipped,
                 to == To.PARQUET ? "parquet" : "json",

@@ -203,14 +203,25 @@ final class CorpusRun {
     private List<TaskReport> write(int batch, Function<CollectionAccumulator<TaskReport>, Dataset<Row>> rows) {
         CollectionAccumulator<TaskReport> reports = spark.sparkContext().collectionAccumulator("reports");
         Dataset<Row> table = rows.apply(reports);
-        Column values = format.equals("json") ? JsonLines.of(table) : functions.col("*");
+        Column[] values = format.equals("json") ? new Column[] {JsonLines.of(table)} : visible(table);
         DataFrameWriter<Row> writer = rejects == null
                 ? table.select(values).write()
-                : table.select(values, RowClassifier.isDroppedAsOffTopic(table).as(CorpusOutput.REJECTED))
-                        .write()
-                        .partitionBy(CorpusOutput.REJECTED);
+                : table.select(withRejection(values, table)).write().partitionBy(CorpusOutput.REJECTED);
         writer.mode(SaveMode.Overwrite).format(source()).save(output.work(batch).toString());
         return reports.value();
+    }
+
+    /** Selects the columns of a table, without the spans unless they were requested. JSON omits them as null. */
+    private Column[] visible(Dataset<Row> table) {
+        return Stream.of(table.columns())
+                .limit(table.columns().length - (model.value().hasSpans() ? 0L : 1L))
+                .map(JsonLines::column)
+                .toArray(Column[]::new);
+    }
+
+    private static Column[] withRejection(Column[] values, Dataset<Row> table) {
+        Column rejected = RowClassifier.isDroppedAsOffTopic(table).as(CorpusOutput.REJECTED);
+        return Stream.concat(Stream.of(values), Stream.of(rejected)).toArray(Column[]::new);
     }
 
     private String source() {

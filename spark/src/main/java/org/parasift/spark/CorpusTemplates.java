@@ -25,6 +25,7 @@ import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SiteTemplates;
 import org.parasift.classify.TemplateLearner;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.WebPage;
 import org.parasift.classify.internal.template.ArticleLines;
 import org.parasift.classify.internal.template.Candidates;
 import org.parasift.classify.internal.template.ExampleArticles;
@@ -59,7 +60,7 @@ final class CorpusTemplates {
     /** Reads the corpus twice. The result's totals leave out articles without any words. */
     static TemplateLearner.Result learn(ArticleScan corpus, Broadcast<SharedModel> model, JavaSparkContext context) {
         Candidates candidates = new Candidates();
-        Row totals = countLines(corpus, candidates);
+        Row totals = countLines(corpus, model, candidates);
         ExampleArticles examples = candidates.exampleArticles();
         if (!examples.isEmpty()) {
             Broadcast<ExampleArticles> shared = context.broadcast(examples);
@@ -78,11 +79,11 @@ final class CorpusTemplates {
     }
 
     /** Adds the recurring lines to the candidates. Returns the numbers of articles, sites, articles without a site and articles of the largest site. */
-    private static Row countLines(ArticleScan corpus, Candidates candidates) {
+    private static Row countLines(ArticleScan corpus, Broadcast<SharedModel> model, Candidates candidates) {
         Dataset<Row> lines = corpus.map(
                 LineAggregation.LINES,
-                articles -> articles.flatMap(
-                        text -> LineAggregation.rows(ArticleLines.of(text.templateSite(), text.article()))));
+                articles -> articles.flatMap(text -> LineAggregation.rows(ArticleLines.of(
+                        text.templateSite(), article(text, model.value().classifier())))));
         lines.persist(StorageLevel.DISK_ONLY());
         try {
             Column unnamed = col("site").equalTo("");
@@ -102,6 +103,13 @@ final class CorpusTemplates {
         }
     }
 
+    /** Returns the lines that are counted: the blocks of a page, or a text with its line breaks restored. */
+    private static Article article(Document.Text text, ParagraphClassifier classifier) {
+        return ArticlePages.of(text)
+                .map(WebPage::article)
+                .orElseGet(() -> classifier.restoreLineBreaks(text.article()));
+    }
+
     private static Column orZero(Column aggregate) {
         return coalesce(aggregate, lit(0L));
     }
@@ -109,15 +117,17 @@ final class CorpusTemplates {
     private static Stream<Row> observe(Stream<Document.Text> articles, ExampleArticles examples, SharedModel model) {
         ParagraphClassifier classifier =
                 model.classifier().withTemplates(SiteTemplates.NONE).anyTopic();
-        return articles.filter(text -> examples.contains(text.templateSite(), text.article()))
-                .flatMap(text -> observe(text, examples, classifier).stream())
+        return articles.flatMap(text -> observe(text, examples, classifier).stream())
                 .map(CorpusTemplates::row);
     }
 
     private static List<Observation> observe(
             Document.Text text, ExampleArticles examples, ParagraphClassifier classifier) {
         String site = text.templateSite();
-        Article article = text.article();
+        Article article = article(text, classifier);
+        if (!examples.contains(site, article)) {
+            return List.of();
+        }
         ParagraphClassifier own = ArticlePages.of(text).map(classifier::forPage).orElse(classifier);
         List<Verdict> verdicts = own.forSite(() -> site).classify(article);
         return examples.observe(

@@ -39,11 +39,13 @@ final class JsonLines {
         return functions.udf(merge, DataTypes.StringType).apply(parts);
     }
 
+    /** Returns the column with a name, which may contain dots or backticks. */
+    static Column column(String name) {
+        return functions.col("`" + name.replace("`", "``") + "`");
+    }
+
     private static Column object(List<String> names, Map<String, String> options) {
         return functions.to_json(
-                functions.struct(names.stream()
-                        .map(name -> functions.col("`" + name.replace("`", "``") + "`"))
-                        .toArray(Column[]::new)),
-                options);
+                functions.struct(names.stream().map(JsonLines::column).toArray(Column[]::new)), options);
     }
 }

@@ -2,6 +2,7 @@ package org.parasift.spark;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Set;
 import java.util.UUID;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.ml.Transformer;
@@ -23,6 +24,7 @@ import org.apache.spark.sql.types.StructType;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.io.internal.markup.MarkupChoice;
+import org.parasift.io.internal.write.Rescue;
 
 /**
  * A pipeline stage that classifies the texts or HTML pages of a column. It adds a struct column with the result fields that
@@ -40,6 +42,8 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
     private final Param<String> templates;
     private final Param<String> siteCol;
     private final DoubleParam dropThreshold;
+    private final BooleanParam wholeLines;
+    private final BooleanParam spans;
 
     /** Creates a stage that reads {@code text}, writes {@code parasift} and uses the built-in models. */
     public ParagraphTransformer() {
@@ -64,6 +68,10 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
                 "dropThreshold",
                 "spam probability at which a paragraph is dropped; unset for the model's",
                 ParamValidators.inRange(0, 1));
+        this.wholeLines = new BooleanParam(uid, "wholeLines", "whether to remove only complete lines");
+        this.spans = new BooleanParam(uid, "spans", "whether to list the removed text with offsets and reasons");
+        setDefault(wholeLines, false);
+        setDefault(spans, false);
         setDefault(templates, "");
         setDefault(siteCol, "");
         setDefault(textOnly, false);
@@ -171,6 +179,28 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         return this;
     }
 
+    /** Returns the parameter for removing only complete lines. */
+    public BooleanParam wholeLines() {
+        return wholeLines;
+    }
+
+    /** Returns the parameter for listing the removed text. */
+    public BooleanParam spans() {
+        return spans;
+    }
+
+    /** Sets whether to remove only complete lines, and never a segment inside one. */
+    public ParagraphTransformer setWholeLines(boolean value) {
+        set(wholeLines, value);
+        return this;
+    }
+
+    /** Sets whether the result has the field {@code spans}, with the offsets, reason and text of each removal. */
+    public ParagraphTransformer setSpans(boolean value) {
+        set(spans, value);
+        return this;
+    }
+
     /** Registers the {@link SqlFunctions} with the current model, templates and other settings of this stage. */
     public void registerFunctions(SparkSession spark) {
         SqlFunctions.register(spark, broadcast(spark));
@@ -195,7 +225,9 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         MarkupChoice pages = (getOrDefault(model).isEmpty() || read.usesMarkup()) && !(Boolean) getOrDefault(textOnly)
                 ? MarkupChoice.builtIn((Boolean) getOrDefault(bodyOnly))
                 : MarkupChoice.TEXT_ONLY;
-        return SharedModel.of(read, pages, spark);
+        Set<CleaningOption> options =
+                CleaningOption.of((Boolean) getOrDefault(wholeLines), (Boolean) getOrDefault(spans));
+        return SharedModel.of(read, pages, Rescue.NONE, Set.of(), options, spark);
     }
 
     private Model readModel(SparkSession spark) {
@@ -224,7 +256,7 @@ public final class ParagraphTransformer extends Transformer implements DefaultPa
         if (!getOrDefault(siteCol).isEmpty()) {
             schema.fieldIndex(getOrDefault(siteCol));
         }
-        return schema.add(getOrDefault(outputCol), RowClassifier.COLUMNS);
+        return schema.add(getOrDefault(outputCol), RowClassifier.visibleColumns((Boolean) getOrDefault(spans)));
     }
 
     @Override

@@ -20,6 +20,7 @@ import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Decision;
 import org.parasift.classify.Outcome;
 import org.parasift.classify.PageMetadata;
 import org.parasift.classify.Topic;
@@ -29,9 +30,14 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.io.internal.markup.HtmlText;
 import org.parasift.io.internal.write.Decimals;
+import org.parasift.io.internal.write.Removals;
 
-/** Classifies articles as the command line does and converts the result to column values. Owned by one task. */
-record RowClassifier(ArticleCleaner cleaner) {
+/**
+ * Classifies articles as the command line does and converts the result to column values. Owned by one task.
+ *
+ * @param withSpans whether to fill the column {@code spans}; otherwise it is null
+ */
+record RowClassifier(ArticleCleaner cleaner, boolean withSpans) {
     /** The size limit of a record in bytes, or of a text in characters. Each executor core may hold one. */
     static final int LARGEST = 64 << 20;
 
@@ -46,7 +52,17 @@ record RowClassifier(ArticleCleaner cleaner) {
                     .add("decision", DataTypes.StringType, false),
             false);
 
-    /** The columns that {@link #classify} and {@link #failed} fill. */
+    /** One row per removed paragraph or segment, with the index of its paragraph and offsets as in {@link #PARAGRAPHS}. */
+    static final DataType SPANS = DataTypes.createArrayType(
+            new StructType()
+                    .add("index", DataTypes.IntegerType, false)
+                    .add("start", DataTypes.IntegerType, false)
+                    .add("end", DataTypes.IntegerType, false)
+                    .add("reason", DataTypes.StringType, false)
+                    .add("text", DataTypes.StringType, false),
+            false);
+
+    /** The columns that {@link #classify} and {@link #failed} fill. The last one reaches the user only on request. */
     static final StructType COLUMNS = new StructType()
             .add("paragraphs", PARAGRAPHS)
             .add("cleaned", DataTypes.StringType)
@@ -60,9 +76,15 @@ record RowClassifier(ArticleCleaner cleaner) {
             .add("author", DataTypes.StringType)
             .add("published", DataTypes.StringType)
             .add("language", DataTypes.StringType)
-            .add("url", DataTypes.StringType);
+            .add("url", DataTypes.StringType)
+            .add("spans", SPANS);
 
     private static final String PREFIX = "parasift_";
+
+    /** Returns the result columns that the user sees, which are a prefix of {@link #COLUMNS}. */
+    static StructType visibleColumns(boolean withSpans) {
+        return withSpans ? COLUMNS : new StructType(Arrays.copyOf(COLUMNS.fields(), COLUMNS.fieldIndex("spans")));
+    }
 
     /** Returns the output schema: id, text, the other input columns, then the results. */
     static StructType besides(StructType others) {
@@ -92,9 +114,9 @@ record RowClassifier(ArticleCleaner cleaner) {
         String[] names = rows.columns();
         Function<String, Column> result =
                 name -> functions.col(names[names.length - COLUMNS.length() + COLUMNS.fieldIndex(name)]);
-        return result.apply("topic")
-                .eqNullSafe(Topic.Status.OFF_TOPIC.field())
-                .and(result.apply("removed").eqNullSafe(functions.size(result.apply("paragraphs"))));
+        Column decisions = result.apply("paragraphs").getField("decision");
+        Column remaining = functions.size(functions.array_remove(decisions, Decision.DROP.toString()));
+        return result.apply("topic").eqNullSafe(Topic.Status.OFF_TOPIC.field()).and(remaining.eqNullSafe(0));
     }
 
     private static String free(String name, Set<String> taken) {
@@ -106,14 +128,14 @@ record RowClassifier(ArticleCleaner cleaner) {
         return values(document.clean(cleaner), document.origin().page());
     }
 
-    private static Object[] values(CleanedArticle result, Optional<WebPage> page) {
+    private Object[] values(CleanedArticle result, Optional<WebPage> page) {
         Map<String, String> declared =
                 page.map(WebPage::metadata).orElse(PageMetadata.NONE).fields();
         OptionalDouble probability = result.topic().orElse(Topic.NOT_CHECKED).probability();
         return new Object[] {
             paragraphs(result),
             result.text(),
-            result.removedCount(),
+            Removals.count(result),
             result.outcome() == Outcome.USUAL ? null : result.outcome().field(),
             "ok",
             null,
@@ -123,7 +145,8 @@ record RowClassifier(ArticleCleaner cleaner) {
             declared.get("author"),
             declared.get("published"),
             declared.get("language"),
-            declared.get("url")
+            declared.get("url"),
+            withSpans ? spans(result) : null
         };
     }
 
@@ -163,6 +186,14 @@ record RowClassifier(ArticleCleaner cleaner) {
     /** Cleans the value of a column: text, an HTML fragment or a page. */
     CleanedArticle clean(String value) {
         return clean(value, page(value));
+    }
+
+    /** Returns the value of {@link #SPANS}. */
+    static Row[] spans(CleanedArticle result) {
+        return result.removed().stream()
+                .map(span -> RowFactory.create(
+                        span.verdict().paragraph().index(), span.start(), span.end(), span.reason(), span.text()))
+                .toArray(Row[]::new);
     }
 
     /** Returns the value of {@link #PARAGRAPHS}. */

@@ -31,9 +31,17 @@ final class SharedModel implements Serializable {
     private final MarkupChoice pages;
     private final Rescue rescue;
     private final HashSet<String> templateSites;
+    private final HashSet<CleaningOption> options;
     private transient @Nullable ParagraphClassifier classifier;
 
-    private SharedModel(byte[] bytes, Model model, MarkupChoice pages, Rescue rescue, Set<String> templateSites) {
+    private SharedModel(
+            byte[] bytes,
+            Model model,
+            MarkupChoice pages,
+            Rescue rescue,
+            Set<String> templateSites,
+            Set<CleaningOption> options) {
+        this.options = new HashSet<>(options);
         this.templateSites = new HashSet<>(templateSites);
         this.rescue = rescue;
         this.pages = pages;
@@ -65,20 +73,25 @@ final class SharedModel implements Serializable {
 
     /** Broadcasts another text model with the same settings. */
     Broadcast<SharedModel> with(Model other, SparkSession spark) {
-        return of(other, pages, rescue, templateSites, spark);
+        return of(other, pages, rescue, templateSites, options, spark);
     }
 
     /** Broadcasts a model and the settings for web pages. */
     static Broadcast<SharedModel> of(Model model, MarkupChoice pages, SparkSession spark) {
-        return of(model, pages, Rescue.NONE, Set.of(), spark);
+        return of(model, pages, Rescue.NONE, Set.of(), Set.of(), spark);
     }
 
-    /** Broadcasts a model, the settings for web pages, the exemptions from the topic filter and the sites of the template file. */
+    /** Broadcasts a model, the settings for web pages, the exemptions from the topic filter, the sites of the template file and the options. */
     static Broadcast<SharedModel> of(
-            Model model, MarkupChoice pages, Rescue rescue, Set<String> templateSites, SparkSession spark) {
+            Model model,
+            MarkupChoice pages,
+            Rescue rescue,
+            Set<String> templateSites,
+            Set<CleaningOption> options,
+            SparkSession spark) {
         try {
             return JavaSparkContext.fromSparkContext(spark.sparkContext())
-                    .broadcast(new SharedModel(bytes(model), model, pages, rescue, templateSites));
+                    .broadcast(new SharedModel(bytes(model), model, pages, rescue, templateSites, options));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,8 +105,13 @@ final class SharedModel implements Serializable {
         return templateSites;
     }
 
+    boolean hasSpans() {
+        return options.contains(CleaningOption.SPANS);
+    }
+
     ArticleCleaner cleaner() {
-        return rescue.applyTo(ArticleCleaner.of(classifier()));
+        ArticleCleaner cleaner = rescue.applyTo(ArticleCleaner.of(classifier()));
+        return options.contains(CleaningOption.WHOLE_LINES) ? cleaner.wholeLines() : cleaner;
     }
 
     /** Returns the classifier that all tasks in this JVM share. */

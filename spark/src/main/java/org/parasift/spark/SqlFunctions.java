@@ -1,5 +1,6 @@
 package org.parasift.spark;
 
+import java.util.Arrays;
 import java.util.Objects;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.sql.Row;
@@ -11,6 +12,7 @@ import org.apache.spark.sql.api.java.UDF2;
 import org.apache.spark.sql.expressions.UserDefinedFunction;
 import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.StructType;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.Model;
@@ -23,10 +25,11 @@ import org.parasift.io.internal.markup.MarkupChoice;
  * <pre>
  * parasift_judge(text)     the struct that {@link ParagraphTransformer} adds
  * parasift_classify(text)  one row per paragraph: index, start, end, label, probability, decision
- * parasift_clean(text)     the text without the dropped paragraphs
+ * parasift_clean(text)     the text without the dropped paragraphs and segments
+ * parasift_spans(text)     one row per removed paragraph or segment: index, start, end, reason, text
  * </pre>
  *
- * <p>The last two return null for null and fail the query for an oversized text; the first reports both in its status.
+ * <p>The last three return null for null and fail the query for an oversized text; the first reports both in its status.
  *
  * <p>Each has a variant, such as {@code parasift_clean_on_site(text, site)}, that also takes the name or URL of the site whose
  * templates apply. {@link ParagraphTransformer#registerFunctions} registers the functions with a template file.
@@ -51,18 +54,22 @@ public final class SqlFunctions {
                 (text, site) -> text == null ? null : RowClassifier.paragraphs(clean(shared, text, site));
         UDF2<String, String, String> clean =
                 (text, site) -> text == null ? null : clean(shared, text, site).text();
+        UDF2<String, String, Row[]> spans =
+                (text, site) -> text == null ? null : RowClassifier.spans(clean(shared, text, site));
         UDFRegistration udfs = spark.udf();
-        udfs.register("parasift_judge", evaluatedOnce(functions.udf(withoutSite(judge), RowClassifier.COLUMNS)));
+        udfs.register("parasift_judge", evaluatedOnce(functions.udf(withoutSite(judge), columns(shared))));
         udfs.register("parasift_classify", withoutSite(classify), RowClassifier.PARAGRAPHS);
         udfs.register("parasift_clean", withoutSite(clean), DataTypes.StringType);
+        udfs.register("parasift_spans", withoutSite(spans), RowClassifier.SPANS);
         udfs.register("parasift_judge_on_site", resultsFunction(shared));
         udfs.register("parasift_classify_on_site", classify, RowClassifier.PARAGRAPHS);
         udfs.register("parasift_clean_on_site", clean, DataTypes.StringType);
+        udfs.register("parasift_spans_on_site", spans, RowClassifier.SPANS);
     }
 
     /** Returns a function from a text and its site to the columns of {@link RowClassifier}. */
     static UserDefinedFunction resultsFunction(Broadcast<SharedModel> shared) {
-        return evaluatedOnce(functions.udf(judge(shared), RowClassifier.COLUMNS));
+        return evaluatedOnce(functions.udf(judge(shared), columns(shared)));
     }
 
     /** Keeps Spark from classifying once for each selected field of a struct. */
@@ -75,11 +82,19 @@ public final class SqlFunctions {
     }
 
     private static UDF2<String, String, Row> judge(Broadcast<SharedModel> shared) {
-        return (text, site) -> RowFactory.create(rows(shared, site).classify(text));
+        int length = columns(shared).length();
+        return (text, site) ->
+                RowFactory.create(Arrays.copyOf(rows(shared, site).classify(text), length));
+    }
+
+    private static StructType columns(Broadcast<SharedModel> shared) {
+        return RowClassifier.visibleColumns(shared.value().hasSpans());
     }
 
     private static RowClassifier rows(Broadcast<SharedModel> shared, @Nullable String site) {
-        return new RowClassifier(shared.value().cleaner().forSite(() -> Objects.requireNonNullElse(site, "")));
+        return new RowClassifier(
+                shared.value().cleaner().forSite(() -> Objects.requireNonNullElse(site, "")),
+                shared.value().hasSpans());
     }
 
     private static CleanedArticle clean(Broadcast<SharedModel> shared, String text, @Nullable String site) {

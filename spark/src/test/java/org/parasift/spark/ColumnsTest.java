@@ -102,7 +102,7 @@ class ColumnsTest {
         pipeline.save(file);
         Dataset<Row> judged = PipelineModel.load(file).transform(texts());
         assertThat(judged.select("judged.cleaned").first().getString(0)).isEqualTo(cleaned());
-        assertThat(judged.schema().apply("judged").dataType()).isEqualTo(RowClassifier.COLUMNS);
+        assertThat(judged.schema().apply("judged").dataType()).isEqualTo(RowClassifier.visibleColumns(false));
         assertThat(pipeline.transformSchema(texts().schema())).isEqualTo(judged.schema());
     }
 
