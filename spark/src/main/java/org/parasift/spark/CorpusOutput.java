@@ -25,8 +25,8 @@ import org.apache.hadoop.util.functional.FutureIO;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Model;
 import org.parasift.classify.ModelFile;
-import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.TemplateFile;
+import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.train.corpus.InputException;
 
 /**
@@ -106,7 +106,7 @@ record CorpusOutput(Path folder, FileSystem files) {
 
     /** Refuses to resume a different run. */
     void requireSame(String command, String left) {
-        if (!OutputFiles.withoutRecordLimit(command).equals(OutputFiles.withoutRecordLimit(left))) {
+        if (!RecordLimit.removeFrom(command).equals(RecordLimit.removeFrom(left))) {
             throw new InputException(
                     folder.toString(),
                     0,

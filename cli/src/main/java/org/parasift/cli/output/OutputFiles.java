@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import org.parasift.io.internal.write.CompressedOutput;
+import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
@@ -26,7 +26,6 @@ import org.parasift.train.io.AtomicFile;
  */
 public final class OutputFiles implements AutoCloseable {
     private static final String HEAD = "parasift 1";
-    private static final Pattern RECORD_LIMIT = Pattern.compile(", largestRecord=\\d+");
     private static final long EVERY = 1_000_000_000L;
 
     /** The uncompressed bytes of all files after which compressed files start a new block. */
@@ -96,7 +95,7 @@ public final class OutputFiles implements AutoCloseable {
         if ((lines.size() != size && lines.size() != size + 1) || !lines.get(0).equals(HEAD)) {
             throw new InputException(note.toString(), 0, "not a checkpoint of an interrupted run", "no --resume");
         }
-        if (!withoutRecordLimit(lines.get(1)).equals(withoutRecordLimit(command))) {
+        if (!RecordLimit.removeFrom(lines.get(1)).equals(RecordLimit.removeFrom(command))) {
             String found = "left by a run with other inputs, options or model";
             throw new InputException(note.toString(), 0, found, "the same command, or omit --resume");
         }
@@ -109,11 +108,6 @@ public final class OutputFiles implements AutoCloseable {
             base[i] = Long.parseLong(lines.get(3 + i));
             lengths[i] = base[i];
         }
-    }
-
-    /** Removes the record limit from a command. It depends on the heap size, which a user raises before resuming. */
-    public static String withoutRecordLimit(String command) {
-        return RECORD_LIMIT.matcher(command).replaceAll("");
     }
 
     /** Returns the output for a file's records. */

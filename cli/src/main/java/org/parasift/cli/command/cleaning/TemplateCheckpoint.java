@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import org.parasift.classify.SiteTemplates;
-import org.parasift.cli.output.OutputFiles;
 import org.parasift.io.TemplateFile;
+import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
@@ -56,6 +56,6 @@ record TemplateCheckpoint(Path file, String settings) {
     }
 
     private byte[] head() {
-        return (OutputFiles.withoutRecordLimit(settings) + "\n").getBytes(StandardCharsets.UTF_8);
+        return (RecordLimit.removeFrom(settings) + "\n").getBytes(StandardCharsets.UTF_8);
     }
 }
