@@ -21,7 +21,7 @@ public final class SegmentModel {
      * @param gaps three scores for the gap between two words
      * @param joins decides whether a line continues on the next
      * @param pieces decides whether a part of a line is boilerplate
-     * @param limits the margins {@code break} and {@code divide}, and the thresholds {@code flattened}, {@code attached},
+     * @param limits the margins {@code sentence}, {@code unpunctuated}, {@code removal} and {@code divide}, and the thresholds {@code flattened}, {@code attached},
      *     {@code other-language} and {@code line}
      * @return the model
      * @throws IllegalArgumentException if a part does not have the expected features, or a limit is missing
@@ -29,7 +29,11 @@ public final class SegmentModel {
     public static SegmentModel of(TextScores gaps, Trees joins, Trees pieces, Map<String, Double> limits) {
         return new SegmentModel(new Segmenter(
                 new GapModel(gaps.weights()),
-                new Segmenter.Margins(limit(limits, "break"), limit(limits, "divide")),
+                new Segmenter.Margins(
+                        limit(limits, "sentence"),
+                        limit(limits, "unpunctuated"),
+                        limit(limits, "removal"),
+                        limit(limits, "divide")),
                 joins.ensemble(),
                 pieces.ensemble(),
                 new Segmenter.Thresholds(

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
@@ -20,6 +21,7 @@ import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceFeatures;
 import org.parasift.classify.internal.segmenter.PieceGroups;
 import org.parasift.classify.internal.segmenter.Segmenter;
+import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */
@@ -67,6 +69,35 @@ public final class PieceDecisions {
                 row.decision =
                         decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
             }
+        }
+        keepSentencesWhole(source.text(), groups, restored);
+    }
+
+    /** Shrinks each run of dropped pieces until neither of its ends can lie inside a sentence. */
+    private void keepSentencesWhole(String text, PieceGroups groups, SegmentTable restored) {
+        List<Piece> pieces = groups.pieces();
+        IntFunction<Segment> rows = piece -> restored.ofLine(groups.restoredLine(piece));
+        for (int i = 1; i < pieces.size(); i++) {
+            if (mayContinue(text, pieces.get(i - 1))) {
+                keepWith(rows.apply(i - 1), rows.apply(i));
+            }
+        }
+        for (int i = pieces.size() - 1; i > 0; i--) {
+            if (mayContinue(text, pieces.get(i - 1))) {
+                keepWith(rows.apply(i), rows.apply(i - 1));
+            }
+        }
+    }
+
+    private boolean mayContinue(String text, Piece piece) {
+        return piece.after().lineBreak() < segmenter.margins().removal()
+                && !SentenceEnds.isCertainEnd(text, piece.end());
+    }
+
+    /** A template shows that its line is a paragraph of its own. */
+    private static void keepWith(Segment neighbour, Segment row) {
+        if (neighbour.decision != Decision.DROP && row.decision == Decision.DROP && row.basis != Basis.TEMPLATE) {
+            row.decision = Decision.REVIEW;
         }
     }
 

@@ -140,7 +140,8 @@ final class SegmentAnalyzer {
         return segments;
     }
 
-    /** Makes the segments agree with their lines: a line that is kept is never removed piece by piece. */
+    /** Makes the segments agree with their lines: a line that is kept is never removed piece by piece. A line
+     * without segments stays whole. */
     private static List<ScoredSegment> settle(Article article, SegmentTable lines, List<ScoredSegment> segments) {
         List<ScoredSegment> settled = new ArrayList<>(segments.size());
         int first = 0;
@@ -151,7 +152,9 @@ final class SegmentAnalyzer {
             }
             List<ScoredSegment> own = segments.subList(first, end);
             Segment row = lines.ofLine(line.index());
-            if (own.size() == 1 || own.stream().allMatch(segment -> segment.row().decision == Decision.DROP)) {
+            if (own.size() <= 1
+                    || scope(lines, line.index()) == Scope.NONE
+                    || own.stream().allMatch(segment -> segment.row().decision == Decision.DROP)) {
                 settled.add(new ScoredSegment(line, row));
             } else {
                 own.forEach(segment -> inheritTopicReview(row, segment.row()));

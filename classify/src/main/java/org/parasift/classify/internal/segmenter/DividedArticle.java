@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.segmenter;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -9,16 +10,37 @@ import org.parasift.text.Paragraph;
  * An article with some of its lines cut into pieces.
  *
  * @param source the article as it was given
- * @param pieces at least one for each line, in order
+ * @param pieces in text order; lines that are not divided may be left out
  */
 public record DividedArticle(Article source, List<Piece> pieces) {
+    private static final int CONTEXT_LINES = 1;
+
     public DividedArticle {
         pieces = List.copyOf(pieces);
     }
 
     /** Returns whether any line has several pieces. */
     public boolean isDivided() {
-        return pieces.size() > source.paragraphs().size();
+        return pieces.stream().anyMatch(piece -> piece.kind() != Piece.Kind.LINE);
+    }
+
+    /**
+     * Leaves out the lines that are far from any attached boilerplate, except the headline. Scoring whole articles again
+     * would make ordinary text a quarter slower. Nothing is left out beside a flattened line.
+     */
+    DividedArticle withLittleContext() {
+        BitSet wanted = new BitSet();
+        wanted.set(0);
+        for (Piece piece : pieces) {
+            if (piece.kind() == Piece.Kind.ATTACHED) {
+                wanted.set(Math.max(0, piece.line() - CONTEXT_LINES), piece.line() + CONTEXT_LINES + 1);
+            } else if (piece.kind() != Piece.Kind.LINE) {
+                return this;
+            }
+        }
+        return new DividedArticle(
+                source,
+                pieces.stream().filter(piece -> wanted.get(piece.line())).toList());
     }
 
     /** Returns a new article with each piece on a line of its own. */

@@ -19,9 +19,4 @@ public record Gap(float lineBreak, float opens, float closes) {
         return new Gap(
                 Math.max(lineBreak, other.lineBreak), Math.max(opens, other.opens), Math.max(closes, other.closes));
     }
-
-    /** Returns the greater of the two scores for boilerplate. */
-    float boilerplate() {
-        return Math.max(opens, closes);
-    }
 }

@@ -10,7 +10,7 @@ import org.parasift.features.hash.FeatureKeys;
  */
 public final class GapFeatures {
     /** The number of features of every gap. */
-    public static final int COUNT = 20;
+    public static final int COUNT = 22;
 
     /** Longer sentences count as this many words. */
     private static final int LONGEST_SENTENCE = 30;
@@ -55,6 +55,10 @@ public final class GapFeatures {
         keys[17] = key(17, shapes, length);
         keys[18] = key(18, words.hash(opening), words.endsSentence(word - 1) ? 1 : 0);
         keys[19] = key(19, words.hash(opening), words.hash(opening + 1));
+
+        long spacing = 3L * words.unusualSpacing() + spaces;
+        keys[20] = key(20, spacing, words.endsSentence(word - 1) ? 1 : 0);
+        keys[21] = key(21, spacing, shapes);
     }
 
     private static long key(int feature, long first, long second) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -17,6 +18,12 @@ public final class LineDivider {
 
     /** A line of this length may hold several paragraphs in any text. */
     private static final int FLATTENED_PASSAGE = 1500;
+
+    /** Attached boilerplate is looked for only beside this many characters of other text. */
+    private static final int SHORTEST_STORY = 40;
+
+    /** The most words of boilerplate that are looked for at the start of a paragraph. */
+    private static final int LONGEST_HEAD = 12;
 
     /** In other languages, a shorter word with a full stop may be an abbreviation or an ordinal number. */
     private static final int SHORTEST_LAST_WORD = 5;
@@ -50,7 +57,7 @@ public final class LineDivider {
             pieces.addAll(divide(article.text(), Piece.of(line), scopes.apply(line.index())));
         }
         words.release();
-        return new DividedArticle(article, pieces);
+        return new DividedArticle(article, pieces).withLittleContext();
     }
 
     private List<Piece> divide(String text, Piece whole, Scope scope) {
@@ -63,9 +70,11 @@ public final class LineDivider {
         if (isFlattened) {
             return isOtherLanguage(text, whole)
                     ? atSentenceEnds(text, whole)
-                    : atPredictedBreaks(whole, Piece.Kind.FLATTENED);
+                    : atPredictedBreaks(text, whole, Piece.Kind.FLATTENED);
         }
-        return hasAttachedBoilerplate() ? atPredictedBreaks(whole, Piece.Kind.ATTACHED) : List.of(whole);
+        return hasAttachedBoilerplate(text, whole)
+                ? atPredictedBreaks(text, whole, Piece.Kind.ATTACHED)
+                : List.of(whole);
     }
 
     private boolean isOtherLanguage(String text, Piece whole) {
@@ -74,16 +83,30 @@ public final class LineDivider {
         return english.measure(chars, 0, chars.length).isOther();
     }
 
-    private boolean hasAttachedBoilerplate() {
+    /** Looks for boilerplate after a sentence, or in the first few words. Scoring only these gaps saves time. */
+    private boolean hasAttachedBoilerplate(String text, Piece line) {
         for (int word = 1; word < words.size(); word++) {
-            if (words.mayStartParagraph(word) && scorer.before(word).boilerplate() >= margins.attached()) {
-                return true;
+            int start = words.start(word);
+            boolean mayEndHead = word <= LONGEST_HEAD && line.end() - start >= SHORTEST_STORY;
+            boolean mayStartTail = words.endsSentence(word - 1) && start - line.start() >= SHORTEST_STORY;
+            if ((mayEndHead || mayStartTail) && words.mayStartParagraph(word)) {
+                Gap gap = scorer.before(word);
+                boolean isEdge = (mayEndHead && gap.closes() >= margins.attached())
+                        || (mayStartTail && gap.opens() >= margins.attached());
+                if (isEdge && isBreak(text, word, gap)) {
+                    return true;
+                }
             }
         }
         return false;
     }
 
-    private List<Piece> atPredictedBreaks(Piece whole, Piece.Kind kind) {
+    private boolean isBreak(String text, int word, Gap gap) {
+        return gap.lineBreak()
+                >= (SentenceEnds.isCertainEnd(text, words.end(word - 1)) ? margins.sentence() : margins.unpunctuated());
+    }
+
+    private List<Piece> atPredictedBreaks(String text, Piece whole, Piece.Kind kind) {
         List<Piece> pieces = new ArrayList<>();
         int start = whole.start();
         Gap before = Gap.LINE_END;
@@ -93,7 +116,7 @@ public final class LineDivider {
                 continue;
             }
             Gap gap = scorer.before(word);
-            if (gap.lineBreak() < margins.lineBreak()) {
+            if (!isBreak(text, word, gap)) {
                 inside = inside.max(gap);
                 continue;
             }

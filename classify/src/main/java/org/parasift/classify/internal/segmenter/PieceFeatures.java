@@ -13,14 +13,15 @@ import org.parasift.text.Paragraph;
  */
 public final class PieceFeatures {
     /** The names of the features, in order. They are part of the model format. */
-    public static final List<String> NAMES = List.of(("""
+    public static final List<String> NAMES = List.of("""
             score:own score:previous score:next score:second-previous score:second-next score:line \
+            mean:previous-4 mean:next-4 mean:previous-10 mean:next-10 \
             before:break before:opens before:closes inside:break inside:opens inside:closes \
             after:break after:opens after:closes before:spaces after:spaces \
             piece:length piece:terminated piece:capitals piece:digits piece:quotes piece:starts-lower-case \
             previous:length previous:terminated next:length next:terminated next:starts-lower-case \
             line:flattened line:length line:chars-before line:chars-after \
-            article:spam article:story-before article:story-after""").split(" ", -1));
+            article:spam article:story-before article:story-after""".split(" ", -1));
 
     /** Probabilities are held this far from 0 and 1. */
     private static final double CERTAIN = 1e-6;
@@ -32,6 +33,7 @@ public final class PieceFeatures {
     private final List<Piece> pieces;
     private final double[] spam;
     private final IntToDoubleFunction lineSpam;
+    private final long totalLength;
 
     /** The expected number of story characters before each piece, and then in all. */
     private final double[] storyBefore;
@@ -39,7 +41,7 @@ public final class PieceFeatures {
     /**
      * Takes the text model's results.
      *
-     * @param pieces all pieces of the article, in order
+     * @param pieces the pieces that were scored together, in order
      * @param spam the spam probability of each piece
      * @param lineSpam gives the spam probability of a line before it was divided
      */
@@ -48,6 +50,7 @@ public final class PieceFeatures {
         this.pieces = pieces;
         this.spam = spam.clone();
         this.lineSpam = lineSpam;
+        totalLength = pieces.stream().mapToLong(Piece::length).sum();
         storyBefore = new double[pieces.size() + 1];
         for (int i = 0; i < pieces.size(); i++) {
             storyBefore[i + 1] = storyBefore[i] + (1 - spam[i]) * pieces.get(i).length();
@@ -61,6 +64,8 @@ public final class PieceFeatures {
         Row row = new Row(NAMES.size());
         row.add(score(index)).add(score(index - 1)).add(score(index + 1));
         row.add(score(index - 2)).add(score(index + 2)).add(logOdds(lineSpam.applyAsDouble(piece.line())));
+        row.add(mean(index - 4, index)).add(mean(index + 1, index + 5));
+        row.add(mean(index - 10, index)).add(mean(index + 1, index + 11));
         row.add(piece.before()).add(piece.inside()).add(piece.after());
         row.add(spacesBefore(index)).add(spacesBefore(index + 1));
         row.add(piece.length()).add(isTerminated(index));
@@ -71,7 +76,7 @@ public final class PieceFeatures {
         row.add(piece.kind() == Piece.Kind.FLATTENED).add(line.length());
         row.add(piece.start() - line.start()).add(line.end() - piece.end());
         double story = storyBefore[pieces.size()];
-        row.add(1 - story / article.text().length());
+        row.add(1 - story / totalLength);
         row.add(storyBefore[index]).add(story - storyBefore[index + 1]);
         return row.values();
     }
@@ -97,6 +102,15 @@ public final class PieceFeatures {
 
     private double score(int index) {
         return exists(index) ? logOdds(spam[index]) : ABSENT;
+    }
+
+    /** Returns the mean spam probability in a range. Pieces that do not exist count as even odds. */
+    private double mean(int from, int to) {
+        double sum = 0;
+        for (int index = from; index < to; index++) {
+            sum += exists(index) ? spam[index] : 0.5;
+        }
+        return sum / (to - from);
     }
 
     private int length(int index) {

@@ -20,14 +20,16 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
     /**
      * The scores of a gap from which lines are divided, as log-odds.
      *
-     * @param lineBreak the score for a line break at which a line is cut
+     * @param sentence the score for a line break at which a line is cut at the end of a sentence
+     * @param unpunctuated the same for any other gap
+     * @param removal the score that such a gap needs to separate removed text from kept text
      * @param attached the score for boilerplate at which a line of ordinary length is divided at all
      */
-    public record Margins(double lineBreak, double attached) {
+    public record Margins(double sentence, double unpunctuated, double removal, double attached) {
         public Margins {
-            if (!Double.isFinite(lineBreak) || !Double.isFinite(attached)) {
-                throw new IllegalArgumentException(
-                        "segmenter margins " + lineBreak + " and " + attached + " (expected finite numbers)");
+            if (!Double.isFinite(sentence + unpunctuated + removal + attached)) {
+                throw new IllegalArgumentException("segmenter margins "
+                        + List.of(sentence, unpunctuated, removal, attached) + " (expected finite numbers)");
             }
         }
     }
@@ -74,7 +76,9 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
     /** Writes the contents of the section. */
     public void write(ModelWriter to) throws IOException {
         WeightSections.writeWeights(gaps.weights(), Optional.empty(), true, to);
-        to.writeDouble(margins.lineBreak);
+        to.writeDouble(margins.sentence);
+        to.writeDouble(margins.unpunctuated);
+        to.writeDouble(margins.removal);
         to.writeDouble(margins.attached);
         TreeSection.write(joins.nodes(), to);
         TreeSection.write(pieces.nodes(), to);
@@ -88,7 +92,11 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
     public static Segmenter read(ModelReader from) {
         return new Segmenter(
                 new GapModel(WeightSections.readWeights(from, Optional.empty())),
-                new Margins(from.readDouble("margin"), from.readDouble("margin")),
+                new Margins(
+                        from.readDouble("margin"),
+                        from.readDouble("margin"),
+                        from.readDouble("margin"),
+                        from.readDouble("margin")),
                 new Ensemble(TreeSection.read(from)),
                 new Ensemble(TreeSection.read(from)),
                 new Thresholds(

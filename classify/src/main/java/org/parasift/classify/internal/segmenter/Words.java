@@ -34,11 +34,15 @@ public final class Words {
     /** Whether the next straight quote closes a quotation. */
     private boolean quoted;
 
+    /** The number of sentence ends that are followed by no space, by one space and by more. */
+    private final int[] sentenceGaps = new int[3];
+
     /** Reads a range of a text. */
     public void open(String newText, int from, int to) {
         text = newText;
         size = 0;
         quoted = false;
+        Arrays.fill(sentenceGaps, 0);
         int sentenceStart = 0;
         int linkEnd = from;
         int at = from;
@@ -51,6 +55,9 @@ public final class Words {
             starts[size] = at;
             sentenceStarts[size] = sentenceStart;
             insideLinks[size] = at < linkEnd;
+            if (size > 0 && sentenceStart == size) {
+                sentenceGaps[spacesBefore(size)]++;
+            }
             if (text.charAt(at) == '[' || text.charAt(at) == '*' || text.charAt(at) == '!') {
                 linkEnd = Math.max(linkEnd, linkEnd(at, to));
             }
@@ -217,6 +224,12 @@ public final class Words {
     /** Returns the number of spaces before a word other than the first: 0, 1, or 2 for any more. */
     int spacesBefore(int word) {
         return Math.min(2, starts[word] - ends[word - 1]);
+    }
+
+    /** Returns the spacing that many sentence ends in this text have: 0 for none, 2 for several spaces, or else 1. */
+    int unusualSpacing() {
+        int spaces = sentenceGaps[0] > sentenceGaps[2] ? 0 : 2;
+        return sentenceGaps[spaces] >= 2 && 4 * sentenceGaps[spaces] >= sentenceGaps[1] ? spaces : 1;
     }
 
     /** Returns whether a word ends with sentence punctuation, in any script. Abbreviations do too. */
