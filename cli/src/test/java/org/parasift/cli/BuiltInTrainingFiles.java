@@ -37,6 +37,8 @@ final class BuiltInTrainingFiles {
             other-languages.first.rounds = 5
             other-languages.second.rounds = 5
             other-languages.english.synthetic-count = 10
+            segments.joins.rounds = 5
+            segments.pieces.rounds = 5
             """;
 
     private static final List<String> TOPICS = List.of("sport", "treaty", "tariff", "border");

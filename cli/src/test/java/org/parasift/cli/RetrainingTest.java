@@ -79,10 +79,11 @@ class RetrainingTest {
     void allStagesTogetherGiveAWorkingModel() throws IOException {
         assertThat(computed(first))
                 .isEqualTo(
-                        "topic model, language identifier, data, other languages, word vectors, first stage, second stage, calibration");
+                        "topic model, language identifier, data, other languages, word vectors, first stage, second stage, calibration, segments");
         Model model = ModelFile.read(shared.resolve("first.psm"));
         assertThat(model.secondTrees().orElseThrow().size()).isEqualTo(15 + 5);
         assertThat(model.otherLanguages()).isPresent();
+        assertThat(model.segmentModel()).isPresent();
         assertThat(model.judgesSubject()).isTrue();
         assertThat(model.omittedRules()).containsExactly(FixedRule.LONG_PARAGRAPH, FixedRule.SINGLE_LINE);
 
@@ -108,8 +109,8 @@ class RetrainingTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             topic.words.cost = 2                 | topic model
-            language-id.characters.cost = 2      | language identifier
-            second-stage.boilerplate.lambda = 1  | second stage, calibration
+            language-id.characters.cost = 2      | language identifier, segments
+            second-stage.boilerplate.lambda = 1  | second stage, calibration, segments
             """)
     void aSettingRepeatsOnlyTheStagesThatDependOnIt(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);
@@ -118,11 +119,12 @@ class RetrainingTest {
     @Tag("slow")
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            omitted-rules = story-sentence       | ''
+            omitted-rules = story-sentence       | segments
+            segments.sentence-margin = -1        | segments
             other-languages.offset = 0           | other languages
-            calibration.review-threshold = 0.1   | calibration
-            text-scores.spam-weight = 1          | first stage, second stage, calibration
-            word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration
+            calibration.review-threshold = 0.1   | calibration, segments
+            text-scores.spam-weight = 1          | first stage, second stage, calibration, segments
+            word-vectors.window-size = 3         | word vectors, first stage, second stage, calibration, segments
             """)
     void theSameHoldsForTheOtherSections(String setting, String stages) throws IOException {
         assertRepeats(setting, stages);

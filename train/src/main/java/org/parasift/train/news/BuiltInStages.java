@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.FixedRule;
+import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.MarkupModel;
 import org.parasift.classify.Model;
 import org.parasift.train.eval.CrossValidator;
@@ -21,6 +22,8 @@ import org.parasift.train.internal.data.TrainingFiles;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.language.LanguageIdData;
 import org.parasift.train.news.internal.language.LanguageIdTraining;
+import org.parasift.train.news.internal.segments.SegmentData;
+import org.parasift.train.news.internal.segments.SegmenterTraining;
 import org.parasift.train.topic.TopicData;
 import org.parasift.train.topic.TopicTraining;
 
@@ -35,6 +38,7 @@ final class BuiltInStages {
     private final StageCache cache;
     private final Consumer<String> progress;
     private @Nullable NewsData data;
+    private @Nullable List<Model> secondStage;
 
     BuiltInStages(
             TrainingFiles files, LabelFiles labels, Settings settings, StageCache cache, Consumer<String> progress) {
@@ -58,7 +62,14 @@ final class BuiltInStages {
         Model paragraphs = Stage.CALIBRATION.run(
                 cache, settings, dataKey, StageCodecs.MODEL, own -> calibratedModel(dataKey, own));
         reportScores(paragraphs);
-        return assemble(paragraphs, languages, topic, identifier);
+        Model english = withLanguageRules(paragraphs, identifier);
+        Model segments = Stage.SEGMENTS.run(
+                cache,
+                settings,
+                segmentsKey(dataKey, identifier),
+                StageCodecs.MODEL,
+                own -> segments(dataKey, english, own));
+        return assemble(english.withSegmentModel(segments.segmentModel().orElseThrow()), languages, topic, identifier);
     }
 
     /** Returns an otherwise empty model with the topic model and its manifest entries. */
@@ -112,10 +123,9 @@ final class BuiltInStages {
     private Model calibratedModel(Map<String, String> dataKey, Settings own) throws IOException {
         HeldOutSets sets = HeldOutSets.read(files.dataFolder(), data());
         files.requireUnchanged();
-        NewsFolds folds = NewsFolds.bySite(data(), own.integer("folds"), own.seed());
+        NewsFolds folds = folds(own);
         NewsSettings recipe = NewsSettings.builtIn(own);
-        int threads = CrossValidator.DEFAULT.threads();
-        List<Model> models = new ParagraphStages(folds, dataKey, recipe, own, cache, threads, progress).secondStage();
+        List<Model> models = secondStage(folds, dataKey, own);
 
         CrossValidation bySite = CrossValidation.ofUnselected(folds, models.subList(0, folds.folds()));
         NewsDecisions decisions = NewsDecisions.ofBuiltIn(bySite, own);
@@ -125,6 +135,50 @@ final class BuiltInStages {
                 .forEach((set, rows) -> manifest.put(
                         SET_SCORES + set.replace(' ', '-'), describe(Scores.of(NewsData.LABELS, rows, own.seed()))));
         return decisions.applyTo(models.get(folds.folds())).withManifest(manifest);
+    }
+
+    private NewsFolds folds(Settings own) throws IOException {
+        return NewsFolds.bySite(data(), own.integer("folds"), own.seed());
+    }
+
+    /** Returns the uncalibrated models, which two stages need: one per fold, and then one trained on all data. */
+    private List<Model> secondStage(NewsFolds folds, Map<String, String> dataKey, Settings own) throws IOException {
+        if (secondStage == null) {
+            int threads = CrossValidator.DEFAULT.threads();
+            secondStage = new ParagraphStages(folds, dataKey, NewsSettings.builtIn(own), own, cache, threads, progress)
+                    .secondStage();
+        }
+        return secondStage;
+    }
+
+    /** Adds the language identifier, and switches off the omitted rules. */
+    private Model withLanguageRules(Model paragraphs, Model identifier) {
+        Model model =
+                paragraphs.withLanguageIdModel(identifier.languageIdModel().orElseThrow());
+        for (FixedRule rule : settings.rules("omitted-rules")) {
+            model = model.without(rule);
+        }
+        return model;
+    }
+
+    /** The segmenter also depends on the files of the language identifier. */
+    private static Map<String, String> segmentsKey(Map<String, String> dataKey, Model identifier) {
+        Map<String, String> key = new TreeMap<>(identifier.manifest());
+        key.putAll(dataKey);
+        return key;
+    }
+
+    /** Returns an otherwise empty model with the segment model for a finished paragraph model. */
+    private Model segments(Map<String, String> dataKey, Model english, Settings own) throws IOException {
+        NewsFolds folds = folds(own);
+        List<Model> foldModels = secondStage(folds, dataKey, own).subList(0, folds.folds()).stream()
+                .map(model ->
+                        withLanguageRules(model.with(english.calibration()).with(english.policy()), english))
+                .toList();
+        LanguageIdModel identifier = english.languageIdModel().orElseThrow();
+        SegmentData texts = SegmentDataReader.read(files.dataFolder(), labels, folds, identifier, own);
+        files.requireUnchanged();
+        return StageCodecs.EMPTY.withSegmentModel(new SegmenterTraining(texts, foldModels, identifier, own).fit());
     }
 
     private static String describe(Scores scores) {
@@ -144,11 +198,7 @@ final class BuiltInStages {
     private Model assemble(Model paragraphs, MarkupModel languages, Model topic, Model identifier) {
         Model model = paragraphs
                 .withOtherLanguages(languages)
-                .withLanguageIdModel(identifier.languageIdModel().orElseThrow())
                 .withTopicModel(topic.topicModel().orElseThrow());
-        for (FixedRule rule : settings.rules("omitted-rules")) {
-            model = model.without(rule);
-        }
         Map<String, String> manifest = new TreeMap<>(paragraphs.manifest());
         manifest.putAll(topic.manifest());
         manifest.putAll(identifier.manifest());

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.parasift.classify.LanguageIdModel;
@@ -15,6 +16,7 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.segments.Attachments;
 import org.parasift.train.news.internal.segments.BrokenPages;
 import org.parasift.train.news.internal.segments.LabelledLines;
 import org.parasift.train.news.internal.segments.SegmentData;
@@ -25,6 +27,12 @@ final class SegmentDataReader {
     private static final int MIN_LINES = 4;
 
     private static final int MAX_LINE_LENGTH = 1200;
+
+    /** The lists of {@link Phrases} that are inserted into articles, and the number of phrases drawn from them. */
+    private static final List<String> ATTACHMENT_LISTS =
+            List.of("credits", "more-credits", "more-credits", "glued", "glued", "pointers", "more-tails");
+
+    private static final int ATTACHMENTS = 5000;
 
     private SegmentDataReader() {}
 
@@ -46,6 +54,7 @@ final class SegmentDataReader {
                 .filter(one -> !labelled.contains(one.article().id()))
                 .map(one -> LabelledLines.unlabelled(one.article(), one.site()))
                 .filter(SegmentDataReader::hasLineBreaks)
+                .map(Attachments::withCreditsApart)
                 .filter(one ->
                         identifier.identify(String.join("\n", one.texts())).equals(LanguageDetector.ENGLISH))
                 .toList();
@@ -54,12 +63,29 @@ final class SegmentDataReader {
                 articles(pages),
                 unlabelled,
                 brokenPages(folder, recent.testSites()),
+                attachments(data.headlines(), settings),
                 representative,
                 folds::foldOfSite);
     }
 
     private static List<LabelledLines> articles(List<Example> rows) {
-        return Example.byArticle(rows).values().stream().map(LabelledLines::of).toList();
+        return Example.byArticle(rows).values().stream()
+                .map(LabelledLines::of)
+                .map(Attachments::withCreditsApart)
+                .toList();
+    }
+
+    private static List<String> attachments(List<String> headlines, Settings settings) {
+        SplittableRandom random = new SplittableRandom(settings.seed());
+        return Stream.generate(() -> attachment(headlines, random))
+                .limit(ATTACHMENTS)
+                .toList();
+    }
+
+    private static String attachment(List<String> headlines, SplittableRandom random) {
+        String list = ATTACHMENT_LISTS.get(random.nextInt(ATTACHMENT_LISTS.size()));
+        String phrase = Phrases.draw(list, random);
+        return list.equals("pointers") ? phrase + " " + headlines.get(random.nextInt(headlines.size())) : phrase;
     }
 
     private static boolean hasLineBreaks(LabelledLines article) {

@@ -22,7 +22,8 @@ enum Stage {
     WORD_VECTORS(DATA, "seed", "word-vectors"),
     FIRST_STAGE(WORD_VECTORS, "folds", "text-scores", "first-stage"),
     SECOND_STAGE(FIRST_STAGE, "second-stage"),
-    CALIBRATION(SECOND_STAGE, "calibration");
+    CALIBRATION(SECOND_STAGE, "calibration"),
+    SEGMENTS(CALIBRATION, "language-id", "omitted-rules", "segments");
 
     @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list
     private final List<String> sections;

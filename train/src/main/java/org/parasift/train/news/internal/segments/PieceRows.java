@@ -29,9 +29,13 @@ final class PieceRows {
     private final LineDivider divider;
     private final LineJoiner joiner;
 
-    /** A piece with its numbers of labelled characters. */
+    /**
+     * A piece with its numbers of labelled characters.
+     *
+     * @param cutsSentence whether it starts or ends inside a sentence of the story
+     */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    record Row(float[] features, Piece.Kind kind, int story, int spam) {}
+    record Row(float[] features, Piece.Kind kind, int story, int spam, boolean cutsSentence) {}
 
     /**
      * The pieces of an article.
@@ -87,7 +91,8 @@ final class PieceRows {
                         features.row(i),
                         piece.kind(),
                         scrape.storyChars(piece.start(), piece.end()),
-                        scrape.spamChars(piece.start(), piece.end())));
+                        scrape.spamChars(piece.start(), piece.end()),
+                        scrape.isInsideSentence(piece.start()) || scrape.isInsideSentence(piece.end())));
             }
         }
         return rows;

@@ -39,7 +39,8 @@ final class PieceTraining {
      */
     record Sample(Extracted pieces, Scraper scraper, int fold, double weight, boolean isRepresentative) {}
 
-    private record Loss(double probability, int characters) {}
+    /** The weighted story characters that are lost if a piece with this probability is dropped. */
+    private record Loss(double probability, double characters) {}
 
     PieceTraining(List<Sample> samples, int folds, Settings settings) {
         this.settings = settings;
@@ -67,9 +68,10 @@ final class PieceTraining {
     }
 
     /** Long pieces count more, but only by the square root of their length. */
-    private static void add(Row row, double weight, ColumnTable table) {
+    private void add(Row row, double weight, ColumnTable table) {
         double perCharacter = weight / Math.sqrt(UNIT_LENGTH * Math.max(1, row.story() + row.spam()));
-        table.add(row.features(), false, (float) (perCharacter * row.story()));
+        double cost = row.cutsSentence() ? settings.number("segments.pieces.cut-sentence-weight") : 1;
+        table.add(row.features(), false, (float) (perCharacter * row.story() * cost));
         table.add(row.features(), true, (float) (perCharacter * row.spam()));
     }
 
@@ -81,8 +83,9 @@ final class PieceTraining {
     /** Returns the lowest threshold at which articles joined with spaces keep the target fraction of their story. */
     double flattenedThreshold() {
         List<Sample> flattened = representative(Scraper.ONE_SPACE);
-        long lostInLines =
-                flattened.stream().mapToLong(sample -> sample.pieces.lost()).sum();
+        double lostInLines = flattened.stream()
+                .mapToDouble(sample -> sample.weight * sample.pieces.lost())
+                .sum();
         double allowed =
                 (1 - settings.number("segments.flattened.target-recall")) * storyChars(flattened) - lostInLines;
         return threshold(flattened, Piece.Kind.FLATTENED, allowed);
@@ -101,8 +104,10 @@ final class PieceTraining {
                 .toList();
     }
 
-    private static long storyChars(List<Sample> selected) {
-        return selected.stream().mapToLong(sample -> sample.pieces.story()).sum();
+    private static double storyChars(List<Sample> selected) {
+        return selected.stream()
+                .mapToDouble(sample -> sample.weight * sample.pieces.story())
+                .sum();
     }
 
     private double threshold(List<Sample> selected, Piece.Kind kind, double allowedLoss) {
@@ -110,13 +115,14 @@ final class PieceTraining {
         for (Sample sample : selected) {
             for (Row row : sample.pieces.rows()) {
                 if (row.kind() == kind && row.story() > 0) {
-                    losses.add(new Loss(Logistic.of(trees.get(sample.fold).score(row.features())), row.story()));
+                    losses.add(new Loss(
+                            Logistic.of(trees.get(sample.fold).score(row.features())), sample.weight * row.story()));
                 }
             }
         }
         losses.sort(Comparator.comparingDouble(Loss::probability).reversed());
         double min = settings.number("segments.min-drop-threshold");
-        long lost = 0;
+        double lost = 0;
         for (Loss loss : losses) {
             lost += loss.characters;
             if (lost > allowedLoss) {

@@ -1,6 +1,7 @@
 package org.parasift.train.news.internal.segments;
 
 import java.util.BitSet;
+import org.parasift.classify.internal.text.LineEnds;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.news.internal.segments.LabelledLines.Label;
@@ -34,6 +35,23 @@ public final class Scrape {
     /** Returns whether a true paragraph starts at an offset. */
     public boolean startsParagraph(int offset) {
         return paragraphStarts.get(offset);
+    }
+
+    /** Returns whether an offset lies between two words of one sentence of the story. */
+    public boolean isInsideSentence(int offset) {
+        int before = offset - 1;
+        while (before >= 0 && Character.isWhitespace(text.charAt(before))) {
+            before--;
+        }
+        int after = offset;
+        while (after < text.length() && Character.isWhitespace(text.charAt(after))) {
+            after++;
+        }
+        if (before < 0 || !story.get(before) || !story.get(after) || paragraphStarts.get(after)) {
+            return false;
+        }
+        String end = text.substring(Math.max(0, before - 10), before + 1);
+        return !LineEnds.endsSentence(end, "") || LineEnds.endsWithAbbreviation(end);
     }
 
     /** Returns the label of a character. */

@@ -11,6 +11,7 @@ import java.util.function.ToIntFunction;
  * @param pages labelled whole pages
  * @param unlabelled further articles, whose line breaks are all that is known
  * @param brokenPages web pages with a line break around every link
+ * @param attachments model-written credits, prompts and pointers to other stories
  * @param representative the ids of the articles that were selected at random
  * @param foldOfSite gives the fold whose text model has not seen a site
  */
@@ -19,6 +20,7 @@ public record SegmentData(
         List<LabelledLines> pages,
         List<LabelledLines> unlabelled,
         List<LabelledLines> brokenPages,
+        List<String> attachments,
         Set<String> representative,
         ToIntFunction<String> foldOfSite) {
     int foldOf(LabelledLines article) {

@@ -1,21 +1,24 @@
 package org.parasift.train.news.internal.segments;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.classify.LanguageIdModel;
 import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.SegmentModel;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.language.EnglishCheck;
+import org.parasift.classify.internal.language.LanguageDetector;
+import org.parasift.classify.internal.language.LanguageSection;
 import org.parasift.classify.internal.segmenter.PieceFeatures;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.text.Article;
@@ -56,7 +59,7 @@ public final class SegmenterTraining {
 
     private final SegmentData data;
     private final List<Model> foldModels;
-    private final Supplier<EnglishCheck> english;
+    private final LanguageDetector language;
     private final Settings settings;
     private final Map<String, Long> articlesPerSite;
 
@@ -65,11 +68,13 @@ public final class SegmenterTraining {
      *
      * @param foldModels the calibrated text model without each fold
      */
-    public SegmenterTraining(
-            SegmentData data, List<Model> foldModels, Supplier<EnglishCheck> english, Settings settings) {
+    public SegmenterTraining(SegmentData data, List<Model> foldModels, LanguageIdModel identifier, Settings settings)
+            throws IOException {
         this.data = data;
         this.foldModels = foldModels;
-        this.english = english;
+        ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        identifier.write(stored);
+        this.language = LanguageSection.readFile(stored.toByteArray());
         this.settings = settings;
         this.articlesPerSite = Stream.of(data.articles(), data.pages(), data.unlabelled())
                 .flatMap(List::stream)
@@ -90,7 +95,7 @@ public final class SegmenterTraining {
         return SegmentModel.of(gaps.get(foldModels.size()).scores(), joins, pieces.trees(), limits);
     }
 
-    List<Gaps> fitGaps() {
+    private List<Gaps> fitGaps() {
         List<ParagraphClassifier> classifiers =
                 foldModels.stream().map(ParagraphClassifier::of).toList();
         List<LabelledLines> guessed = data.unlabelled().parallelStream()
@@ -101,7 +106,10 @@ public final class SegmenterTraining {
             for (LabelledLines article : articles) {
                 SplittableRandom random = random(article, "gaps");
                 training.add(
-                        noisy(any(FLATTENING, random), article, random), data.foldOf(article), weight(article), random);
+                        noisy(any(FLATTENING, random), withAttachment(article, random), random),
+                        data.foldOf(article),
+                        weight(article),
+                        random);
             }
         }
         return training.fit(foldModels.size());
@@ -119,7 +127,7 @@ public final class SegmenterTraining {
                 .toList());
     }
 
-    Trees fitJoins(List<Gaps> gaps) {
+    private Trees fitJoins(List<Gaps> gaps) {
         JoinTraining training = new JoinTraining(settings);
         for (LabelledLines page : data.brokenPages()) {
             SplittableRandom random = random(page, "joins");
@@ -142,12 +150,15 @@ public final class SegmenterTraining {
         return training.fit();
     }
 
-    List<Sample> samples(int fold, Gaps gaps, Trees joins) {
+    private List<Sample> samples(int fold, Gaps gaps, Trees joins) {
         Trees none = Trees.builder(PieceFeatures.NAMES, new double[1]).build();
         Model model = foldModels.get(fold).withSegmentModel(SegmentModel.of(gaps.scores(), joins, none, limits(1, 1)));
         Segmenter.Margins margins = new Segmenter.Margins(
-                settings.number("segments.break-margin"), settings.number("segments.attached.divide-margin"));
-        PieceRows rows = new PieceRows(model, gaps.model(), joins, margins, english.get());
+                settings.number("segments.sentence-margin"),
+                settings.number("segments.unpunctuated-margin"),
+                settings.number("segments.removal-margin"),
+                settings.number("segments.attached.divide-margin"));
+        PieceRows rows = new PieceRows(model, gaps.model(), joins, margins, language.englishCheck());
         List<Sample> samples = new ArrayList<>();
         for (LabelledLines article :
                 Stream.concat(data.articles().stream(), data.pages().stream()).toList()) {
@@ -169,11 +180,18 @@ public final class SegmenterTraining {
                     new Sample(rows.extract(scraper.scrape(article, random)), scraper, fold, weight, isRepresentative));
         }
         Scraper flattening = any(FLATTENING, random);
-        samples.add(new Sample(rows.extract(noisy(flattening, article, random)), flattening, fold, weight, false));
-        if (random.nextInt(settings.integer("segments.attached.article-interval")) == 0) {
-            samples.add(new Sample(
-                    rows.extract(Scraper.ATTACHED.scrape(article, random)), Scraper.ATTACHED, fold, weight, false));
-        }
+        samples.add(new Sample(
+                rows.extract(noisy(flattening, withAttachment(article, random), random)),
+                flattening,
+                fold,
+                weight,
+                false));
+        samples.add(new Sample(
+                rows.extract(Scraper.ATTACHED.scrape(withAttachment(article, random), random)),
+                Scraper.ATTACHED,
+                fold,
+                weight,
+                false));
         if (random.nextInt(EXCERPT_INTERVAL) == 0) {
             samples.add(new Sample(
                     rows.extract(flattening.scrape(excerpt(article, random), random)),
@@ -186,13 +204,20 @@ public final class SegmenterTraining {
 
     private Map<String, Double> limits(double flattened, double attached) {
         Map<String, Double> limits = new TreeMap<>();
-        limits.put("break", settings.number("segments.break-margin"));
+        limits.put("sentence", settings.number("segments.sentence-margin"));
+        limits.put("unpunctuated", settings.number("segments.unpunctuated-margin"));
+        limits.put("removal", settings.number("segments.removal-margin"));
         limits.put("divide", settings.number("segments.attached.divide-margin"));
         limits.put("flattened", flattened);
         limits.put("attached", attached);
         limits.put("other-language", settings.number("segments.other-language-threshold"));
         limits.put("line", foldModels.get(0).policy().drop());
         return limits;
+    }
+
+    private LabelledLines withAttachment(LabelledLines article, SplittableRandom random) {
+        boolean selected = random.nextDouble() < settings.number("segments.written-attachment-probability");
+        return selected ? Attachments.withOneOf(data.attachments(), article, random) : article;
     }
 
     /** Returns the first or the last few paragraphs. */
