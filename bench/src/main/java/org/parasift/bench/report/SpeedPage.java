@@ -108,13 +108,17 @@ public final class SpeedPage {
                 + (!overlap ? "." : section.size() == 1 ? "; their error bars overlap." : "; some error bars overlap.");
     }
 
-    /** Compares accuracy with the fastest baseline's, where it was measured and differs. */
+    /** Compares accuracy with the most accurate baseline's, where it was measured and differs. */
     private static String accuracy(List<Measurement> group) {
         String ours = Report.yardstick(group).more().getOrDefault(ACCURACY, "");
-        String theirs = fastestBaseline(group).map(m -> m.more().get(ACCURACY)).orElse(ours);
-        return ours.equals(theirs)
+        String theirs = group.stream()
+                .filter(measurement -> !measurement.ours() && measurement.more().containsKey(ACCURACY))
+                .map(measurement -> measurement.more().getOrDefault(ACCURACY, ""))
+                .max(Comparator.comparingDouble(Double::parseDouble))
+                .orElse(ours);
+        return ours.isEmpty() || ours.equals(theirs)
                 ? ""
-                : "; Parasift's accuracy is " + percent(ours) + " and the baseline's " + percent(theirs);
+                : "; Parasift's accuracy is " + percent(ours) + " and the most accurate baseline's " + percent(theirs);
     }
 
     private static String percent(String fraction) {
