@@ -40,6 +40,7 @@ import picocli.CommandLine.ScopeType;
             QualityCommand.class,
             RenderCommand.class,
             ScrapedCommand.class,
+            SegmentsCommand.class,
             SparkCommand.class,
             TemplatesCommand.class,
             LanguageIdCommand.class,

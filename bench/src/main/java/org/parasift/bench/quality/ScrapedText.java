@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,16 @@ public final class ScrapedText {
             rows.add(new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line()));
         }
         return rows;
+    }
+
+    /** Returns the rows of the test set. */
+    public List<Example> test() {
+        return Collections.unmodifiableList(test);
+    }
+
+    /** Returns the SHA-256 hash of every file read. */
+    public SortedMap<String, String> hashes() {
+        return Collections.unmodifiableSortedMap(hashes);
     }
 
     private String field(String article, String name) {

@@ -24,6 +24,7 @@ public record IndexPage(List<StoredReport> reports) {
             "peers",
             "blind",
             "scraped",
+            "segments",
             "topic",
             "language-id",
             "builtin",
