@@ -3,6 +3,7 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +21,10 @@ class StoryTextTest {
 
     private final ArticleCleaner cleaner = ArticleCleaner.builtIn();
 
+    /** The boilerplate in the examples below, which may be removed from its line. */
+    private static final Pattern ATTACHED = Pattern.compile(
+            "Sign up [^.]*\\.|©.*|Listen .* min|Subscribe to our newsletter|Follow us on Twitter @\\w+");
+
     @ParameterizedTest
     @ValueSource(
             strings = {
@@ -36,7 +41,11 @@ class StoryTextTest {
                 "The bridge will stay open, according to\na statement\nfrom the\nPeruvian army\n."
             })
     void keepsStoryText(String end) {
-        assertThat(cleaner.clean(STORY + end + "\nShare this article\n").text()).isEqualTo(STORY + end + "\n");
+        String text = STORY + end + "\nShare this article\n";
+        assertThat(cleaner.wholeLines().clean(text).text()).isEqualTo(STORY + end + "\n");
+        assertThat(cleaner.clean(text).text())
+                .startsWith(STORY)
+                .contains(ATTACHED.matcher(end).replaceAll("").strip());
     }
 
     @ParameterizedTest
