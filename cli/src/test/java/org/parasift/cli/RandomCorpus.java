@@ -41,14 +41,22 @@ record RandomCorpus(List<Item> items, Format format, String content) {
         }
     }
 
-    /** An article. Its key is unique, but its id may be repeated. */
-    record Item(String key, String id, String note, boolean offTopic) {
+    /**
+     * An article. Its key is unique, but its id may be repeated.
+     *
+     * @param flattened whether the story and a prompt share one line; such an article is on-topic
+     */
+    record Item(String key, String id, String note, boolean offTopic, boolean flattened) {
         String story() {
+            if (flattened) {
+                return Samples.FLAT_STORY;
+            }
             return offTopic ? Samples.FOOTBALL : Samples.TALKS;
         }
 
         String text() {
-            return story() + "\n" + SiteSamples.FOOTER + "\n" + Samples.TEASER;
+            return story() + (flattened ? " " + Samples.PROMPT : "") + "\n" + SiteSamples.FOOTER + "\n"
+                    + Samples.TEASER;
         }
     }
 
@@ -60,7 +68,9 @@ record RandomCorpus(List<Item> items, Format format, String content) {
         for (int i = random.nextInt(12); i >= 0; i--) {
             // Paragraph rows with the same id are one article.
             String id = pick(random, AWKWARD) + (format.hasParagraphRows || random.nextBoolean() ? "_" + i : "");
-            items.add(new Item("k" + i, id, pick(random, AWKWARD) + padding, random.nextDouble() < offTopic));
+            boolean isOffTopic = random.nextDouble() < offTopic;
+            boolean flattened = !isOffTopic && random.nextInt(3) == 0;
+            items.add(new Item("k" + i, id, pick(random, AWKWARD) + padding, isOffTopic, flattened));
         }
         List<Map<String, String>> rows = rows(items, format, random);
         String lineEnd = pick(random, List.of("\n", "\r\n"));

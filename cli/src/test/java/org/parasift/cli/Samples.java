@@ -16,6 +16,18 @@ final class Samples {
             The coach praised his goalkeeper, who saved a penalty in the last minute of the match.
             The team will play the cup final at the stadium next week, and tickets for the game are sold out.""";
 
+    /** A story on one line, as in collections without line breaks. */
+    static final String FLAT_STORY =
+            "Armenia and Azerbaijan resumed talks on their disputed border on Tuesday, a week after"
+                    + " both armies pulled heavy weapons back from a valley where shelling killed nine soldiers in the spring."
+                    + " The two foreign ministers met for five hours and agreed to set up a joint commission that will mark the"
+                    + " first 40 kilometres of the frontier by the end of the year. Azerbaijan wants a road to its exclave of"
+                    + " Nakhchivan that is free of customs checks, a demand that Armenia says would breach its sovereignty."
+                    + " Russia, which once led the mediation, was not invited.";
+
+    static final String PROMPT = "Sign up for our daily newsletter to get the top stories delivered to your inbox.";
+    static final String COPYRIGHT = "Copyright 2026 Example News. All rights reserved.";
+
     private Samples() {}
 
     /** Returns an on-topic article, an off-topic one and another on-topic one, each followed by a teaser. */
