@@ -208,6 +208,33 @@ public final class CleanedArticle {
                 : Optional.empty();
     }
 
+    /**
+     * Returns the phrase rule that decided a segment.
+     *
+     * @param segment the zero-based index in {@link #segments()}
+     * @return the rule, or empty if the model decided
+     */
+    public Optional<String> segmentRule(int segment) {
+        return Optional.of(predictions.segments().get(segment).rule()).filter(rule -> !rule.isEmpty());
+    }
+
+    /**
+     * Returns the site template that decided a segment.
+     *
+     * @param segment the zero-based index in {@link #segments()}
+     * @return the template, or empty unless the segment's basis is {@link Basis#TEMPLATE}
+     */
+    public Optional<Template> segmentTemplate(int segment) {
+        Entry entry = predictions.segments().get(segment);
+        int paragraph = entry.verdict().paragraph().index();
+        if (segmentsByParagraph.get(paragraph).size() == 1) {
+            return template(paragraph);
+        }
+        return entry.verdict().basis() == Basis.TEMPLATE
+                ? classifier.segmentTemplate(original, entry.index())
+                : Optional.empty();
+    }
+
     private RemovedSpan explain(Cut cut) {
         String text = original.text().substring(cut.span.start(), cut.span.end());
         return new RemovedSpan(cut.entry.verdict(), cut.span.start(), cut.span.end(), text, reason(cut.entry));

@@ -409,7 +409,16 @@ public final class ParagraphClassifier {
 
     /** Returns the template that decides a paragraph, if any. */
     Optional<Template> template(Article article, int paragraph) {
-        return analyze(article).ofLine(paragraph).prediction.scores().scorer() instanceof TemplateScorer scorer
+        return template(analyze(article).ofLine(paragraph));
+    }
+
+    /** Returns the template that decides the segment with an index in {@link #classifySegments}, if any. */
+    Optional<Template> segmentTemplate(Article article, int segment) {
+        return template(segments(article).get(segment).row());
+    }
+
+    private static Optional<Template> template(Segment row) {
+        return row.prediction.scores().scorer() instanceof TemplateScorer scorer
                 ? Optional.of(scorer.template())
                 : Optional.empty();
     }

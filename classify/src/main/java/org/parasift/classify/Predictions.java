@@ -5,13 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.parasift.classify.PhraseRules.Phrase;
+import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.text.Article;
+import org.parasift.text.Paragraph;
 
 /**
  * The predictions for an article's paragraphs and segments, with phrase rules applied. The two lists agree: a dropped
  * paragraph is a single segment, and any other has a segment that is not dropped.
  */
 record Predictions(List<Entry> paragraphs, List<Entry> segments) {
+    private static final int LONGEST_FRAGMENT = 40;
+
     /**
      * A final prediction.
      *
@@ -21,6 +25,13 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
     record Entry(int index, Verdict verdict, String rule) {
         boolean isDropped() {
             return verdict.decision() == Decision.DROP;
+        }
+
+        /** Returns whether this is kept, and is a complete sentence or too long to be a fragment of a line. */
+        private boolean isKeptSentence(Article article) {
+            Paragraph span = verdict.paragraph();
+            return !isDropped()
+                    && (span.length() > LONGEST_FRAGMENT || SentenceEnds.isTerminated(article.text(), span.end()));
         }
 
         private Entry overridden(Phrase phrase, String dropLabel) {
@@ -68,15 +79,17 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
                     .map(entry -> article.text(entry.verdict.paragraph()))
                     .toList());
             winners.forEach((i, phrase) -> own.set(i, own.get(i).overridden(phrase, dropLabel)));
-            boolean allDropped = own.stream().allMatch(Entry::isDropped);
-            // A drop phrase decides the paragraph only if nothing of it remains.
-            Optional<Phrase> deciding =
-                    winners.values().stream().reduce(Phrase::orBetter).filter(phrase -> phrase.keep() || allDropped);
+            Optional<Phrase> best = winners.values().stream().reduce(Phrase::orBetter);
+            // A drop phrase takes the whole paragraph unless a sentence of it would remain.
+            boolean takesAll = best.isPresent()
+                    && !best.get().keep()
+                    && own.stream().noneMatch(entry -> entry.isKeptSentence(article));
+            Optional<Phrase> deciding = best.filter(phrase -> phrase.keep() || takesAll);
             Entry before = paragraphs.get(newParagraphs.size());
             Entry paragraph =
                     deciding.map(phrase -> before.overridden(phrase, dropLabel)).orElse(before);
             newParagraphs.add(paragraph);
-            newSegments.addAll(allDropped ? List.of(paragraph) : own);
+            newSegments.addAll(takesAll ? List.of(paragraph) : own);
         }
         return new Predictions(newParagraphs, newSegments);
     }

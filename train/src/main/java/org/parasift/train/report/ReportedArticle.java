@@ -2,13 +2,16 @@ package org.parasift.train.report;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.parasift.classify.ArticleCleaner;
-import org.parasift.classify.Basis;
 import org.parasift.classify.CleanedArticle;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.io.document.Document;
+import org.parasift.text.Paragraph;
 
 /**
  * An article for the {@link CleaningReport}.
@@ -38,11 +41,16 @@ public record ReportedArticle(String id, String site, String title, CleanedArtic
         return new ReportedArticle(id, otherSite, title, cleaned, anyTopic);
     }
 
-    /** Returns the template behind each line that one removed. Like {@link #of}, it is fastest on the cleaning thread. */
+    /** Returns the template behind each line or segment that one removed. Like {@link #of}, it is fastest on the cleaning thread. */
     public List<Template> removingTemplates() {
-        return anyTopic.removed().stream()
-                .filter(span -> span.verdict().basis() == Basis.TEMPLATE)
-                .flatMap(span -> anyTopic.template(span.verdict().paragraph().index()).stream())
+        Set<Paragraph> removed = anyTopic.removed().stream()
+                .map(span -> span.verdict().paragraph())
+                .collect(Collectors.toSet());
+        return IntStream.range(0, anyTopic.segments().size())
+                .filter(segment ->
+                        removed.contains(anyTopic.segments().get(segment).paragraph()))
+                .mapToObj(anyTopic::segmentTemplate)
+                .flatMap(Optional::stream)
                 .toList();
     }
 

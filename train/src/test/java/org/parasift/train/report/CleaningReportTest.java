@@ -17,7 +17,7 @@ class CleaningReportTest {
     @Test
     void removedTextIsCountedEscapedAndStruckThrough() {
         for (String site : List.of("a.example", "a.example", "<b>")) {
-            report.add("<i>", site, cleaner.wholeLines().clean("The talks ended.\nAdvert <script> {{title}}\n"));
+            report.add("<i>", site, cleaner.clean("The talks ended.\nAdvert <script> {{title}}\n"));
         }
         report.addFailure();
         assertThat(report.html())

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.classify.Decision;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.text.Paragraph;
@@ -16,8 +15,6 @@ public enum PredictionUnit {
     PARAGRAPH("paragraphs"),
     /** A segment of a paragraph. Most paragraphs are one segment. */
     SEGMENT("segments");
-
-    private static final String PHRASE = "phrase: ";
 
     /** The JSON field that lists the rows. */
     final String field;
@@ -53,8 +50,6 @@ public enum PredictionUnit {
     }
 
     private static List<Row> segments(CleanedArticle result) {
-        boolean mayHaveRules = result.segments().stream().anyMatch(PredictionUnit::isCertain);
-        Map<Paragraph, String> reasons = mayHaveRules ? removalReasons(result) : Map.of();
         List<Row> rows = new ArrayList<>();
         int previous = -1;
         int segment = 0;
@@ -62,22 +57,8 @@ public enum PredictionUnit {
             int paragraph = verdict.paragraph().index();
             segment = paragraph == previous ? segment + 1 : 0;
             previous = paragraph;
-            rows.add(new Row(verdict, segment, isCertain(verdict) ? rule(result, verdict, reasons) : ""));
+            rows.add(new Row(verdict, segment, result.segmentRule(rows.size()).orElse("")));
         }
         return rows;
-    }
-
-    /** A phrase rule gives the probability 1. */
-    private static boolean isCertain(Verdict verdict) {
-        return verdict.probability() == 1;
-    }
-
-    /** A keep phrase also decides the segment's paragraph, whereas a drop phrase appears only in the removal. */
-    private static String rule(CleanedArticle result, Verdict segment, Map<Paragraph, String> removalReasons) {
-        if (segment.decision() != Decision.DROP) {
-            return result.rule(segment.paragraph().index()).orElse("");
-        }
-        String reason = removalReasons.getOrDefault(segment.paragraph(), "");
-        return reason.startsWith(PHRASE) ? reason : "";
     }
 }
