@@ -80,7 +80,10 @@ final class SegmentAnalyzer {
         }
         boolean isJoined = (line > 0 && lines.ofLine(line - 1).index == row.index)
                 || (line + 1 < lines.lines() && lines.ofLine(line + 1).index == row.index);
-        return isJoined || lines.isOtherLanguage() || row.basis.isUnreadable() ? Scope.FLATTENED : Scope.ATTACHED;
+        if (isJoined || lines.isOtherLanguage() || row.basis.isUnreadable()) {
+            return Scope.FLATTENED;
+        }
+        return Scope.forSpamProbability(row.prediction.ownSpamProbability());
     }
 
     private Analyzer restoredAnalyzer() {

@@ -78,17 +78,29 @@ public final class JoinFeatures {
         return List.copyOf(names);
     }
 
-    /** Lists the lines whose break may lie inside a paragraph. A complete sentence continues only in wrapped text. */
-    public int[] candidates() {
+    /**
+     * Lists the lines whose break may lie inside a paragraph. Most ordinary articles have none, because no line starts in
+     * mid-sentence. A complete sentence continues only in wrapped text.
+     */
+    public static int[] candidates(TextLines lines) {
+        boolean isBroken = IntStream.range(1, lines.size()).anyMatch(line -> LineEnds.resumes(lines.text(line)));
+        boolean isWrapped = isBroken && lines.columnWidth() > 0;
         return IntStream.range(0, lines.size() - 1)
-                .filter(line -> lines.canJoin(line) && (width > 0 || !isBetweenSentences(line)))
+                .filter(lines::canJoin)
+                .filter(line -> isWrapped || (isBroken ? !isBetweenSentences(lines, line) : isNearOpenEnd(lines, line)))
                 .toArray();
     }
 
-    private boolean isBetweenSentences(int line) {
+    private static boolean isBetweenSentences(TextLines lines, int line) {
         String text = lines.text(line);
         String next = lines.text(line + 1);
         return LineEnds.endsSentence(text, next) && !LineEnds.endsWithAbbreviation(text) && !LineEnds.resumes(next);
+    }
+
+    /** Tests for a line that ends with a word such as "the", or for the link that follows such a line. */
+    private static boolean isNearOpenEnd(TextLines lines, int line) {
+        return LineEnds.endsOpen(lines.text(line))
+                || (LineEnds.endsOpen(lines.text(line - 1)) && !isBetweenSentences(lines, line));
     }
 
     /** Returns the features of the break after a line. */

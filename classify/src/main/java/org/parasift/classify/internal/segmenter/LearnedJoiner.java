@@ -22,7 +22,8 @@ public final class LearnedJoiner implements LineJoiner {
     @Override
     public boolean[] continuations(TextLines lines) {
         boolean[] continues = new boolean[lines.size()];
-        if (lines.size() < 2) {
+        int[] candidates = JoinFeatures.candidates(lines);
+        if (candidates.length == 0) {
             return continues;
         }
         char[] chars = lines.article().text().toCharArray();
@@ -30,7 +31,7 @@ public final class LearnedJoiner implements LineJoiner {
             return JoiningRules.INSTANCE.continuations(lines);
         }
         JoinFeatures features = new JoinFeatures(lines, gaps);
-        for (int line : features.candidates()) {
+        for (int line : candidates) {
             continues[line] = trees.applyAsDouble(features.row(line)) > 0;
         }
         return continues;

@@ -19,6 +19,9 @@ public final class LineDivider {
     /** A line of this length may hold several paragraphs in any text. */
     private static final int FLATTENED_PASSAGE = 1500;
 
+    /** Attached boilerplate nearly always raises the spam probability of its line above this. */
+    private static final double CERTAINLY_STORY = 0.002;
+
     /** Attached boilerplate is looked for only beside this many characters of other text. */
     private static final int SHORTEST_STORY = 40;
 
@@ -40,7 +43,12 @@ public final class LineDivider {
         /** The line is divided if it is long enough to hold several paragraphs. */
         FLATTENED,
         /** A shorter line is divided too, if it seems to have boilerplate attached. */
-        ATTACHED
+        ATTACHED;
+
+        /** Returns the scope for an ordinary line. One that is certainly story text is not searched, which saves half the time. */
+        public static Scope forSpamProbability(double probability) {
+            return probability < CERTAINLY_STORY ? FLATTENED : ATTACHED;
+        }
     }
 
     public LineDivider(GapModel gaps, Segmenter.Margins margins, EnglishCheck english) {

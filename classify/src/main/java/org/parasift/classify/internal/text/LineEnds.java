@@ -26,7 +26,7 @@ public final class LineEnds {
     }
 
     /** Tests for a final comma, a divided word or a word such as "the". */
-    static boolean endsOpen(String line) {
+    public static boolean endsOpen(String line) {
         int space = line.lastIndexOf(' ');
         return space > 0
                 && (",(“".indexOf(line.charAt(line.length() - 1)) >= 0

@@ -32,7 +32,7 @@ final class JoinTraining {
 
     private void addBreaks(Scrape scrape, Article article, TextLines lines, GapModel gaps, SplittableRandom random) {
         JoinFeatures features = new JoinFeatures(lines, gaps.scorer());
-        int[] candidates = features.candidates();
+        int[] candidates = JoinFeatures.candidates(lines);
         double fraction = (double) settings.integer("segments.joins.max-lines") / candidates.length;
         for (int line : candidates) {
             if (random.nextDouble() < fraction) {

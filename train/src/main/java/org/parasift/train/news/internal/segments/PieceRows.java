@@ -69,7 +69,9 @@ final class PieceRows {
         if (line.decision() == Decision.DROP || line.basis().isUnreadable()) {
             return Scope.NONE;
         }
-        return line.basis() == Basis.JOINED_LINES ? Scope.FLATTENED : Scope.ATTACHED;
+        return line.basis() == Basis.JOINED_LINES
+                ? Scope.FLATTENED
+                : Scope.forSpamProbability(line.probability("spam"));
     }
 
     private List<Row> rows(Scrape scrape, DividedArticle divided, List<Verdict> lines) {
