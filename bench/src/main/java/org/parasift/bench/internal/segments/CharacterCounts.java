@@ -11,8 +11,12 @@ import org.parasift.train.news.internal.segments.Scrape;
  * @param cutSentences the number of places where removed text borders on kept text inside a sentence of the story
  */
 record CharacterCounts(int spam, int removedSpam, int story, int removedStory, int cutSentences) {
+    /** End a sentence in scripts that {@link Scrape#isInsideSentence} does not know. */
+    private static final String OTHER_FULL_STOPS = "。！？।؟۔";
+
     /** Counts the result for an article, given the ranges that were classified and a test for the removed ones by index. */
     static CharacterCounts of(Scrape scrape, List<Paragraph> ranges, IntPredicate isRemoved) {
+        String text = scrape.article().text();
         int removedSpam = 0;
         int removedStory = 0;
         int cutSentences = 0;
@@ -22,7 +26,10 @@ record CharacterCounts(int spam, int removedSpam, int story, int removedStory, i
                 removedSpam += scrape.spamChars(range.start(), range.end());
                 removedStory += scrape.storyChars(range.start(), range.end());
             }
-            if (i > 0 && isRemoved.test(i) != isRemoved.test(i - 1) && scrape.isInsideSentence(range.start())) {
+            if (i > 0
+                    && isRemoved.test(i) != isRemoved.test(i - 1)
+                    && scrape.isInsideSentence(range.start())
+                    && OTHER_FULL_STOPS.indexOf(text.charAt(ranges.get(i - 1).end() - 1)) < 0) {
                 cutSentences++;
             }
         }

@@ -74,9 +74,9 @@ final class CollectedArticles {
         return scrape;
     }
 
-    /** The line breaks in the story are real, and whitespace around its paragraphs has no label. */
+    /** The story's paragraphs end at line breaks and at runs of spaces. Whitespace around them has no label. */
     private static void addStory(String text, Scrape scrape) {
-        for (String line : text.split("(?<=\\n)", -1)) {
+        for (String line : text.split("(?<=\\n|\\h\\h)", -1)) {
             int start = line.length() - line.stripLeading().length();
             String paragraph = line.strip();
             scrape.addParagraph(line.substring(0, start), Label.UNKNOWN);
