@@ -198,7 +198,7 @@ final class BinaryTableReader extends DataReader {
             int width = header.names().size();
             List<String> literals = new ArrayList<>();
             for (JsonNode value : row.values()) {
-                literals.add(TypedRows.literal(value));
+                literals.add(JsonLiterals.of(value));
             }
             while (cells.size() < width) {
                 cells.add("");

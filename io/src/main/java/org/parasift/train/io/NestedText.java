@@ -1,8 +1,6 @@
 package org.parasift.train.io;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -49,7 +47,7 @@ public final class NestedText {
     /** Searches a row, which has one value per column. A map is a list of objects with a key and a value. */
     public Found find(List<String> columns, List<JsonNode> values) {
         try {
-            String object = json(columns, values);
+            String object = JsonLiterals.ofRow(columns, values);
             JsonFields.Found located = fields.find(object);
             JsonFields.Found found = located.text() == null ? fields.blank(object, located) : located;
             Optional<String> id = Optional.ofNullable(found.id()).filter(own -> !own.isBlank());
@@ -61,25 +59,5 @@ public final class NestedText {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    /** Formats a row as a JSON object on one line. */
-    static String json(List<String> columns, List<JsonNode> values) throws IOException {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        for (int i = 0; i < columns.size(); i++) {
-            object.set(columns.get(i), mapAsObject(values.get(i)));
-        }
-        return TypedRows.literal(object);
-    }
-
-    /** Converts a map with string keys, which is stored as a list of pairs, so that a text in it can be selected. */
-    private static JsonNode mapAsObject(JsonNode value) {
-        ObjectNode object = JsonNodeFactory.instance.objectNode();
-        for (JsonNode pair : value) {
-            if (pair.size() == 2 && pair.path("key").isTextual() && pair.has("value")) {
-                object.set(pair.get("key").asText(), pair.get("value"));
-            }
-        }
-        return value.isArray() && !value.isEmpty() && object.size() == value.size() ? object : value;
     }
 }

@@ -1,9 +1,8 @@
 package org.parasift.train.io;
 
-import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,12 +29,6 @@ import org.parasift.io.internal.binary.XlsxRows;
 final class TypedRows implements Closeable {
     /** Files and rows of this size are decoded whatever the limits. */
     private static final long SMALL = 16L << 20;
-
-    /** The fast writer prints doubles identically on every JDK. */
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .enable(StreamWriteFeature.WRITE_BIGDECIMAL_AS_PLAIN)
-            .build();
 
     final Notices notices = new Notices();
     private final FileChannel copy;
@@ -93,7 +86,9 @@ final class TypedRows implements Closeable {
                 return row;
             }
             List<JsonNode> values = new ArrayList<>(row.values());
-            partition.values().forEach(value -> values.add(value == null ? JSON.nullNode() : JSON.valueToTree(value)));
+            partition
+                    .values()
+                    .forEach(value -> values.add(value == null ? NullNode.getInstance() : TextNode.valueOf(value)));
             return new Row(row.sheet(), row.number(), values);
         } catch (RuntimeException e) {
             throw RowSource.damaged("file", "", e);
@@ -106,13 +101,9 @@ final class TypedRows implements Closeable {
         for (JsonNode value : row.values()) {
             boolean json =
                     value.isContainerNode() || (value.isFloatingPointNumber() && Double.isFinite(value.asDouble()));
-            cells.add(value.isNull() ? "" : json ? literal(value) : value.asText());
+            cells.add(value.isNull() ? "" : json ? JsonLiterals.of(value) : value.asText());
         }
         return cells;
-    }
-
-    static String literal(JsonNode value) throws IOException {
-        return JSON.writeValueAsString(value);
     }
 
     /** Returns the remaining Parquet rows as JSON Lines in UTF-8. Closing the stream closes the file. */
@@ -127,7 +118,7 @@ final class TypedRows implements Closeable {
                     if (row.values().isEmpty()) {
                         throw new MalformedDataException(row.number(), RecordOptions.tooLarge(largest));
                     }
-                    String object = NestedText.json(schema, row.values());
+                    String object = JsonLiterals.ofRow(schema, row.values());
                     line = new ByteArrayInputStream((object + "\n").getBytes(StandardCharsets.UTF_8));
                 }
                 return line.read(into, from, length);
