@@ -23,8 +23,8 @@ final class GroupedShare {
 
     private static final double[] STAKE = {0.8, 0.1, 0.1};
 
-    /** The quantile of the sizes at which they are capped. */
-    private static final double SIZE_CAP = 0.9;
+    /** The quantile at which the sizes are capped. If long groups are more common, they keep their weight. */
+    private static final double SIZE_CAP = 0.97;
 
     /** The highest weight of a group that misses the target. The smallest bet survives it even if the group fails entirely. */
     private static final double MAX_LOSS_WEIGHT = 4;
