@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -351,6 +352,18 @@ public final class ParagraphClassifier {
      */
     public Article restoreLineBreaks(Article article) {
         return analyzers.get().restoreLineBreaks(article);
+    }
+
+    /** Returns the segments that continue the paragraph of the previous one after a misplaced line break. */
+    @SuppressWarnings("ReferenceEquality") // joined lines share their row
+    BitSet continuations(Article article) {
+        List<ScoredSegment> segments = segments(article);
+        BitSet continuations = new BitSet();
+        for (int i = 1; i < segments.size(); i++) {
+            Segment row = segments.get(i).row();
+            continuations.set(i, row == segments.get(i - 1).row() && !row.isTable);
+        }
+        return continuations;
     }
 
     private List<ScoredSegment> segments(Article article) {

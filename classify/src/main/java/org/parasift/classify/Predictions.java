@@ -1,11 +1,15 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.parasift.classify.PhraseRules.Phrase;
-import org.parasift.classify.internal.text.SentenceEnds;
+import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -31,7 +35,8 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         private boolean isKeptSentence(Article article) {
             Paragraph span = verdict.paragraph();
             return !isDropped()
-                    && (span.length() > LONGEST_FRAGMENT || SentenceEnds.isTerminated(article.text(), span.end()));
+                    && (span.length() > LONGEST_FRAGMENT
+                            || SentenceBoundaries.isTerminated(article.text(), span.end()));
         }
 
         private Entry overridden(Phrase phrase, String dropLabel) {
@@ -44,9 +49,15 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         List<Entry> paragraphs = entries(classifier.classify(article));
         Predictions own =
                 new Predictions(paragraphs, wholeLines ? paragraphs : entries(classifier.classifySegments(article)));
-        return rules.isEmpty()
-                ? own
-                : own.overridden(article, rules, classifier.model().policy().dropLabel());
+        if (rules.isEmpty()) {
+            return own;
+        }
+        Map<Integer, Phrase> phrases = own.find(rules, article);
+        // Older models apply a phrase to its own line only.
+        if (!wholeLines && classifier.model().segmentModel().isPresent()) {
+            spread(phrases, classifier.continuations(article), own.segments.size());
+        }
+        return own.overridden(article, phrases, classifier.model().policy().dropLabel());
     }
 
     private static List<Entry> entries(List<Verdict> verdicts) {
@@ -70,16 +81,42 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         return groups;
     }
 
-    private Predictions overridden(Article article, PhraseRules rules, String dropLabel) {
+    /** Returns the winning phrase of each segment that has one, by index. */
+    private Map<Integer, Phrase> find(PhraseRules rules, Article article) {
+        Map<Integer, Phrase> phrases = new HashMap<>();
+        for (List<Entry> group : segmentsByParagraph()) {
+            List<String> texts = group.stream()
+                    .map(entry -> article.text(entry.verdict.paragraph()))
+                    .toList();
+            rules.winners(texts).forEach((i, phrase) -> phrases.put(group.get(i).index, phrase));
+        }
+        return phrases;
+    }
+
+    /** Applies the best phrase in a paragraph that is broken over several lines to all of them. */
+    private static void spread(Map<Integer, Phrase> phrases, BitSet continuations, int segments) {
+        for (int first = 0, end; first < segments; first = end) {
+            end = continuations.nextClearBit(first + 1);
+            List<Integer> joined = IntStream.range(first, end).boxed().toList();
+            best(joined.stream(), phrases).ifPresent(phrase -> joined.forEach(segment -> phrases.put(segment, phrase)));
+        }
+    }
+
+    private static Optional<Phrase> best(Stream<Integer> segments, Map<Integer, Phrase> phrases) {
+        return segments.flatMap(segment -> Stream.ofNullable(phrases.get(segment)))
+                .reduce(Phrase::orBetter);
+    }
+
+    private Predictions overridden(Article article, Map<Integer, Phrase> phrases, String dropLabel) {
         List<Entry> newParagraphs = new ArrayList<>();
         List<Entry> newSegments = new ArrayList<>();
         for (List<Entry> group : segmentsByParagraph()) {
-            List<Entry> own = new ArrayList<>(group);
-            Map<Integer, Phrase> winners = rules.winners(own.stream()
-                    .map(entry -> article.text(entry.verdict.paragraph()))
-                    .toList());
-            winners.forEach((i, phrase) -> own.set(i, own.get(i).overridden(phrase, dropLabel)));
-            Optional<Phrase> best = winners.values().stream().reduce(Phrase::orBetter);
+            List<Entry> own = new ArrayList<>();
+            for (Entry entry : group) {
+                Phrase phrase = phrases.get(entry.index);
+                own.add(phrase == null ? entry : entry.overridden(phrase, dropLabel));
+            }
+            Optional<Phrase> best = best(group.stream().map(Entry::index), phrases);
             // A drop phrase takes the whole paragraph unless a sentence of it would remain.
             boolean takesAll = best.isPresent()
                     && !best.get().keep()

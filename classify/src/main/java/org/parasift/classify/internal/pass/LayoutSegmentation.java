@@ -30,6 +30,7 @@ public final class LayoutSegmentation implements Pass {
         text.open(article, layout);
         for (Paragraph paragraph : layout.article().paragraphs()) {
             table.addSegment(paragraph.start(), paragraph.end());
+            table.get(paragraph.index()).isTable = layout.isTable(paragraph.index());
         }
         for (int line = 0; line < layout.lines(); line++) {
             table.addLine(layout.paragraphOf(line));

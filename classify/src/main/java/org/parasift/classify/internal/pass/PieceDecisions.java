@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.pass;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.Basis;
@@ -21,7 +22,7 @@ import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceFeatures;
 import org.parasift.classify.internal.segmenter.PieceGroups;
 import org.parasift.classify.internal.segmenter.Segmenter;
-import org.parasift.classify.internal.text.SentenceEnds;
+import org.parasift.classify.internal.segmenter.SentenceBoundaries;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */
@@ -46,8 +47,9 @@ public final class PieceDecisions {
      *
      * @param source the article before it was divided
      * @param lines the table of that article
+     * @return the pieces that may continue the sentence of the previous one, and must be kept or dropped with it
      */
-    public void decide(Article source, PieceGroups groups, SegmentTable restored, SegmentTable lines) {
+    public BitSet decide(Article source, PieceGroups groups, SegmentTable restored, SegmentTable lines) {
         List<Piece> pieces = groups.pieces();
         double[] spam = new double[pieces.size()];
         for (int i = 0; i < spam.length; i++) {
@@ -70,35 +72,23 @@ public final class PieceDecisions {
                         decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
             }
         }
-        keepSentencesWhole(source.text(), groups, restored);
-    }
-
-    /** Shrinks each run of dropped pieces until neither of its ends can lie inside a sentence. */
-    private void keepSentencesWhole(String text, PieceGroups groups, SegmentTable restored) {
-        List<Piece> pieces = groups.pieces();
         IntFunction<Segment> rows = piece -> restored.ofLine(groups.restoredLine(piece));
+        BitSet continuations = new BitSet();
         for (int i = 1; i < pieces.size(); i++) {
-            if (mayContinue(text, pieces.get(i - 1))) {
-                keepWith(rows.apply(i - 1), rows.apply(i));
-            }
+            // A template shows that its text is a paragraph of its own.
+            boolean hasTemplate = rows.apply(i - 1).basis == Basis.TEMPLATE || rows.apply(i).basis == Basis.TEMPLATE;
+            continuations.set(i, !hasTemplate && isDoubtfulGap(source.text(), pieces.get(i - 1), pieces.get(i)));
         }
-        for (int i = pieces.size() - 1; i > 0; i--) {
-            if (mayContinue(text, pieces.get(i - 1))) {
-                keepWith(rows.apply(i), rows.apply(i - 1));
-            }
-        }
+        return continuations;
     }
 
-    private boolean mayContinue(String text, Piece piece) {
-        return piece.after().lineBreak() < segmenter.margins().removal()
-                && !SentenceEnds.isCertainEnd(text, piece.end());
-    }
-
-    /** A template shows that its line is a paragraph of its own. */
-    private static void keepWith(Segment neighbour, Segment row) {
-        if (neighbour.decision != Decision.DROP && row.decision == Decision.DROP && row.basis != Basis.TEMPLATE) {
-            row.decision = Decision.REVIEW;
-        }
+    /** Returns whether the gap between two pieces may lie inside a sentence. */
+    private boolean isDoubtfulGap(String text, Piece first, Piece second) {
+        boolean isLikelyBreak = first.kind() != Piece.Kind.SENTENCE
+                && first.after().lineBreak() >= segmenter.margins().removal();
+        return first.line() == second.line()
+                && !isLikelyBreak
+                && !SentenceBoundaries.isBetweenSentences(text, first.end(), second.start());
     }
 
     private void rescore(Segment row, double logOdds) {

@@ -20,7 +20,7 @@ import org.parasift.text.Article;
  * Runs the {@link Passes} of a model on one input at a time. A returned table is valid until the next input is analyzed.
  * The last article or page is cached, so that explanations and the topic do not analyze it again. Owned by one thread.
  */
-public final class Analyzer {
+public final class Analyzer implements ArticleAnalyzer {
     private final CompiledModel model;
     private final TextModelScorer scorer;
     private final Passes passes;
@@ -50,7 +50,7 @@ public final class Analyzer {
                         () -> new Analyzer(generation, model)));
     }
 
-    /** Classifies the paragraphs of an article. */
+    @Override
     public SegmentTable analyze(Article article, ArticleSettings settings) {
         boolean scored = isCached(article) && textTable.settings().givesSameScores(settings);
         if (scored && textTable.settings().anyTopic() == settings.anyTopic()) {
@@ -74,6 +74,7 @@ public final class Analyzer {
     }
 
     /** Returns the segments of the article or page whose table was returned last. The blocks of a page are not divided. */
+    @Override
     @SuppressWarnings("ReferenceEquality") // there are only two tables
     public List<ScoredSegment> segments(SegmentTable table) {
         Article article = Objects.requireNonNull(table.source());
@@ -119,7 +120,7 @@ public final class Analyzer {
         }
     }
 
-    /** Discards the cached result and frees its rows. */
+    @Override
     public void release() {
         discard();
         textTable.reset(ArticleSettings.DEFAULT);

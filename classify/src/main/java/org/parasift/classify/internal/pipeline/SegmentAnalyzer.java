@@ -1,8 +1,12 @@
 package org.parasift.classify.internal.pipeline;
 
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
@@ -12,7 +16,6 @@ import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.segmenter.DividedArticle;
 import org.parasift.classify.internal.segmenter.LineDivider;
 import org.parasift.classify.internal.segmenter.LineDivider.Scope;
-import org.parasift.classify.internal.segmenter.LiteralBreaks;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceGroups;
 import org.parasift.text.Article;
@@ -26,14 +29,19 @@ final class SegmentAnalyzer {
     /** An ordinary paragraph is reported in pieces only if one of them has this spam probability. */
     private static final double SUSPECTED = 0.5;
 
+    /** Orders predictions so that kept ones come first, and then by their spam probability. */
+    private static final Comparator<Segment> MOST_LIKE_STORY = Comparator.comparing(
+                    (Segment row) -> row.decision == Decision.DROP)
+            .thenComparingDouble(row -> row.prediction.spamProbability());
+
     private final LineDivider divider;
     private final PieceDecisions decisions;
-    private final Supplier<Analyzer> newAnalyzer;
+    private final Supplier<ArticleAnalyzer> newAnalyzer;
 
     /** Analyzes restored articles. Most threads never need it. */
-    private @Nullable Analyzer restoredAnalyzer;
+    private @Nullable ArticleAnalyzer restoredAnalyzer;
 
-    SegmentAnalyzer(LineDivider divider, PieceDecisions decisions, Supplier<Analyzer> newAnalyzer) {
+    SegmentAnalyzer(LineDivider divider, PieceDecisions decisions, Supplier<ArticleAnalyzer> newAnalyzer) {
         this.divider = divider;
         this.decisions = decisions;
         this.newAnalyzer = newAnalyzer;
@@ -41,7 +49,7 @@ final class SegmentAnalyzer {
 
     /** Returns an article with line breaks for its literal ones, and between the pieces of its flattened lines. */
     Article restoreLineBreaks(Article article) {
-        DividedArticle literal = LiteralBreaks.divide(article, line -> true);
+        DividedArticle literal = DividedArticle.atLiteralBreaks(article, line -> true);
         Article lines = literal.isDivided() ? literal.restored() : article;
         DividedArticle divided = divider.divide(lines, line -> Scope.FLATTENED);
         return divided.isDivided() ? divided.restored() : lines;
@@ -49,7 +57,7 @@ final class SegmentAnalyzer {
 
     /** Returns the segments of an article, given the analysis of its lines. They are valid until the next call. */
     List<ScoredSegment> analyze(Article article, SegmentTable lines) {
-        DividedArticle literal = LiteralBreaks.divide(article, line -> scope(lines, line) != Scope.NONE);
+        DividedArticle literal = DividedArticle.atLiteralBreaks(article, line -> scope(lines, line) != Scope.NONE);
         if (literal.isDivided()) {
             return settle(article, lines, betweenLiteralBreaks(literal, lines));
         }
@@ -86,7 +94,7 @@ final class SegmentAnalyzer {
         return Scope.forSpamProbability(row.prediction.ownSpamProbability());
     }
 
-    private Analyzer restoredAnalyzer() {
+    private ArticleAnalyzer restoredAnalyzer() {
         if (restoredAnalyzer == null) {
             restoredAnalyzer = newAnalyzer.get();
         }
@@ -120,31 +128,37 @@ final class SegmentAnalyzer {
     private List<ScoredSegment> predicted(DividedArticle divided, SegmentTable lines) {
         SegmentTable table = analyzeRestored(divided, lines);
         PieceGroups groups = new PieceGroups(divided, line -> table.ofLine(line).index);
-        decisions.decide(divided.source(), groups, table, lines);
+        BitSet continuations = decisions.decide(divided.source(), groups, table, lines);
+        List<Piece> pieces = groups.pieces();
         List<ScoredSegment> segments = new ArrayList<>();
-        boolean continuesStory = false;
-        for (int i = 0; i < groups.pieces().size(); i++) {
-            Piece piece = groups.pieces().get(i);
+        boolean followsStory = false;
+        for (int first = 0, end; first < pieces.size(); first = end) {
+            end = continuations.nextClearBit(first + 1);
+            Piece piece = pieces.get(first);
             Paragraph line = divided.source().paragraphs().get(piece.line());
-            Segment row = table.ofLine(groups.restoredLine(i));
+            Segment lineRow = lines.ofLine(line.index());
+            Segment row = IntStream.range(first, end)
+                    .map(groups::restoredLine)
+                    .mapToObj(restored -> piece.kind() == Piece.Kind.LINE || groups.spansLines(restored)
+                            ? lineRow
+                            : table.ofLine(restored))
+                    .min(MOST_LIKE_STORY)
+                    .orElseThrow();
             // The story sentences of an ordinary paragraph stay together, with the paragraph's prediction.
             boolean isStory = piece.kind() == Piece.Kind.ATTACHED
                     && row.decision != Decision.DROP
                     && row.prediction.spamProbability() < SUSPECTED;
             int start = piece.start();
-            if (isStory && continuesStory && start > line.start()) {
+            if (isStory && followsStory && start > line.start()) {
                 start = segments.remove(segments.size() - 1).span().start();
             }
-            continuesStory = isStory;
-            boolean followsLine =
-                    isStory || piece.kind() == Piece.Kind.LINE || groups.spansLines(groups.restoredLine(i));
-            segments.add(ScoredSegment.of(line, start, piece.end(), followsLine ? lines.ofLine(line.index()) : row));
+            followsStory = isStory;
+            segments.add(ScoredSegment.of(line, start, pieces.get(end - 1).end(), isStory ? lineRow : row));
         }
         return segments;
     }
 
-    /** Makes the segments agree with their lines: a line that is kept is never removed piece by piece. A line
-     * without segments stays whole. */
+    /** Makes the segments agree with their lines. A line without segments stays whole. */
     private static List<ScoredSegment> settle(Article article, SegmentTable lines, List<ScoredSegment> segments) {
         List<ScoredSegment> settled = new ArrayList<>(segments.size());
         int first = 0;
@@ -155,9 +169,7 @@ final class SegmentAnalyzer {
             }
             List<ScoredSegment> own = segments.subList(first, end);
             Segment row = lines.ofLine(line.index());
-            if (own.size() <= 1
-                    || scope(lines, line.index()) == Scope.NONE
-                    || own.stream().allMatch(segment -> segment.row().decision == Decision.DROP)) {
+            if (own.size() <= 1 || scope(lines, line.index()) == Scope.NONE || !keepsSegment(own)) {
                 settled.add(new ScoredSegment(line, row));
             } else {
                 own.forEach(segment -> inheritTopicReview(row, segment.row()));
@@ -166,6 +178,19 @@ final class SegmentAnalyzer {
             first = end;
         }
         return settled;
+    }
+
+    /**
+     * Returns whether a segment remains, since a line that is kept is never removed piece by piece. So that a template still
+     * takes effect, the segment that is most like story text is then kept.
+     */
+    private static boolean keepsSegment(List<ScoredSegment> segments) {
+        List<Segment> rows = segments.stream().map(ScoredSegment::row).toList();
+        Segment best = Collections.min(rows, MOST_LIKE_STORY);
+        if (best.decision == Decision.DROP && rows.stream().anyMatch(row -> row.basis == Basis.TEMPLATE)) {
+            best.decision = Decision.REVIEW;
+        }
+        return best.decision != Decision.DROP;
     }
 
     private static void inheritTopicReview(Segment line, Segment piece) {

@@ -17,6 +17,9 @@ public final class Segment {
     /** The segment's end in the prepared text, exclusive. */
     public int end;
 
+    /** Whether the segment consists of table rows. */
+    public boolean isTable;
+
     /** The segment's own scores. They depend neither on the topic nor on rescoring. */
     public final SegmentScores scores;
 

@@ -105,6 +105,7 @@ public final class SegmentTable {
         Segment segment = rows.get(size++);
         segment.start = start;
         segment.end = end;
+        segment.isTable = false;
         segment.markupStoryProbability = 0;
     }
 

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.segmenter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntPredicate;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -17,6 +18,11 @@ public record DividedArticle(Article source, List<Piece> pieces) {
 
     public DividedArticle {
         pieces = List.copyOf(pieces);
+    }
+
+    /** Divides the selected lines of an article where a line break is spelled out. */
+    public static DividedArticle atLiteralBreaks(Article article, IntPredicate selected) {
+        return new DividedArticle(article, LiteralBreaks.pieces(article, selected));
     }
 
     /** Returns whether any line has several pieces. */

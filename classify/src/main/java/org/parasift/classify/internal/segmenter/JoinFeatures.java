@@ -66,6 +66,8 @@ public final class JoinFeatures {
                 "gap:next-break",
                 "break:blank-line",
                 "break:page",
+                "break:abbreviation",
+                "break:ends-sentence",
                 "break:fills-column",
                 "break:fills-longest",
                 "break:previous-fills-column",
@@ -111,6 +113,8 @@ public final class JoinFeatures {
         row.add(gapAfter(line - 1).lineBreak()).add(gapAfter(line + 1).lineBreak());
         row.add(lines.isBeforeBlankLine(line) && !lines.isBeforePageBreak(line));
         row.add(lines.isBeforePageBreak(line));
+        row.add(LineEnds.endsWithAbbreviation(lines.text(line)));
+        row.add(LineEnds.endsSentence(lines.text(line), lines.text(line + 1)));
         row.add(fill(line, width)).add(fill(line, longest)).add(fill(line - 1, width));
         row.add(width)
                 .add(longest)

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.parasift.classify.internal.language.EnglishCheck;
-import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -74,6 +73,9 @@ public final class LineDivider {
         if (scope == Scope.NONE || (scope == Scope.FLATTENED && !isFlattened)) {
             return List.of(whole);
         }
+        if (containsLineEnd(text, whole)) {
+            return List.of(whole);
+        }
         words.open(text, whole.start(), whole.end());
         if (isFlattened) {
             return isOtherLanguage(text, whole)
@@ -83,6 +85,16 @@ public final class LineDivider {
         return hasAttachedBoilerplate(text, whole)
                 ? atPredictedBreaks(text, whole, Piece.Kind.ATTACHED)
                 : List.of(whole);
+    }
+
+    /** A paragraph has line breaks only if the caller wants its lines to be classified as one. */
+    private static boolean containsLineEnd(String text, Piece line) {
+        for (int i = line.start(); i < line.end(); i++) {
+            if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
+                return true;
+            }
+        }
+        return false;
     }
 
     private boolean isOtherLanguage(String text, Piece whole) {
@@ -111,7 +123,9 @@ public final class LineDivider {
 
     private boolean isBreak(String text, int word, Gap gap) {
         return gap.lineBreak()
-                >= (SentenceEnds.isCertainEnd(text, words.end(word - 1)) ? margins.sentence() : margins.unpunctuated());
+                >= (SentenceBoundaries.endsSentence(text, words.end(word - 1))
+                        ? margins.sentence()
+                        : margins.unpunctuated());
     }
 
     private List<Piece> atPredictedBreaks(String text, Piece whole, Piece.Kind kind) {

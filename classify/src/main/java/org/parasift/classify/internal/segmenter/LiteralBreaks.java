@@ -3,6 +3,7 @@ package org.parasift.classify.internal.segmenter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.parasift.features.text.Chars;
@@ -10,7 +11,7 @@ import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /** Finds line breaks that an export has spelled out: a backslash and an n, or {@code NEWLINE_CHAR}. */
-public final class LiteralBreaks {
+final class LiteralBreaks {
     private static final String WORD = "NEWLINE_CHAR";
 
     /** Also matches a Windows line end, and backslashes that were escaped once more. */
@@ -18,25 +19,35 @@ public final class LiteralBreaks {
 
     private LiteralBreaks() {}
 
-    /** Divides the selected lines of an article at their markers. */
-    public static DividedArticle divide(Article article, IntPredicate selected) {
+    /** Returns the pieces of an article whose selected lines are divided at their markers. */
+    static List<Piece> pieces(Article article, IntPredicate selected) {
         boolean used = areUsedIn(article);
         List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
         for (Paragraph line : article.paragraphs()) {
             pieces.addAll(used && selected.test(line.index()) ? split(article.text(), line) : List.of(Piece.of(line)));
         }
-        return new DividedArticle(article, pieces);
+        return pieces;
     }
 
-    /** Returns whether an article has at least as many markers as lines. With fewer, they are part of its content. */
+    /** Returns whether an article has at least as many clear markers as lines. With fewer, they are part of its content. */
     private static boolean areUsedIn(Article article) {
         String text = article.text();
         return (text.indexOf('\\') >= 0 || text.contains(WORD))
-                && MARKER.matcher(text).results().count()
+                && MARKER.matcher(text)
+                                .results()
+                                .filter(marker -> isClear(text, marker))
+                                .count()
                         >= article.paragraphs().size();
     }
 
-    /** Returns the non-blank texts between the markers of a line, or the whole line if it has fewer than two of them. */
+    /** A marker that runs into small letters may belong to a path or a formula, as in {@code C:\news} or {@code $\nu$}. */
+    private static boolean isClear(String text, MatchResult marker) {
+        return marker.end() == text.length()
+                || !Chars.isLower(text.charAt(marker.end()))
+                || (marker.start() > 0 && SentenceBoundaries.isTerminated(text, marker.start()));
+    }
+
+    /** Returns the non-blank texts between the markers of a line, or the whole line if there is only one such text. */
     private static List<Piece> split(String text, Paragraph line) {
         List<Piece> pieces = new ArrayList<>();
         Matcher marker = MARKER.matcher(text).region(line.start(), line.end());

@@ -2,7 +2,6 @@ package org.parasift.classify.internal.segmenter;
 
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
-import org.parasift.classify.internal.text.SentenceEnds;
 import org.parasift.features.text.Chars;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -119,7 +118,8 @@ public final class PieceFeatures {
 
     private boolean isTerminated(int index) {
         return !exists(index)
-                || SentenceEnds.isTerminated(article.text(), pieces.get(index).end());
+                || SentenceBoundaries.isTerminated(
+                        article.text(), pieces.get(index).end());
     }
 
     private boolean startsLowerCase(int index) {

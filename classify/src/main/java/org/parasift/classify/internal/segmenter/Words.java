@@ -165,7 +165,7 @@ public final class Words {
         char previous = text.charAt(at - 1);
         char next = at + 1 < to ? text.charAt(at + 1) : ' ';
         // 。|他      。”|他
-        if (previous > 0x2000 && CLOSERS.indexOf(c) < 0 && endsWith(WIDE_TERMINATORS, starts[size], at)) {
+        if (previous > 0x2000 && CLOSERS.indexOf(c) < 0 && endsWith(WIDE_TERMINATORS, text, starts[size], at)) {
             return true;
         }
         // said.|“We      2024|©
@@ -183,7 +183,7 @@ public final class Words {
         return CONNECTORS.indexOf(previous) < 0 && !isInitial && !followsOpeningQuote;
     }
 
-    private boolean endsWith(String marks, int from, int to) {
+    private static boolean endsWith(String marks, String text, int from, int to) {
         int last = to - 1;
         while (last > from && to - last < 4 && CLOSERS.indexOf(text.charAt(last)) >= 0) {
             last--;
@@ -234,8 +234,12 @@ public final class Words {
 
     /** Returns whether a word ends with sentence punctuation, in any script. Abbreviations do too. */
     public boolean endsSentence(int word) {
-        char last = text.charAt(ends[word] - 1);
-        return !Chars.isLetter(last) && endsWith(TERMINATORS, starts[word], ends[word]);
+        return endsSentence(text, starts[word], ends[word]);
+    }
+
+    /** The same for a range of any text, which must not be empty. */
+    static boolean endsSentence(String text, int from, int to) {
+        return !Chars.isLetter(text.charAt(to - 1)) && endsWith(TERMINATORS, text, from, to);
     }
 
     /** Returns whether a word starts with a small letter. */

@@ -35,11 +35,6 @@ public final class SentenceEnds {
         return last > 0 && ".!?".indexOf(text.charAt(last)) >= 0 && text.charAt(last - 1) != '.';
     }
 
-    /** Returns whether it also cannot be an initial or a short title, as in "U.S." or "Gen.". */
-    public static boolean isCertainEnd(String text, int end) {
-        return isTerminated(text, end) && !isAbbreviation(text, end - 1);
-    }
-
     /** Returns the offset of the last character before {@code end} that is not a closing quote or bracket. */
     static int lastBefore(String text, int end, String closers) {
         int last = end - 1;

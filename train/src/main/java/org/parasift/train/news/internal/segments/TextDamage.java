@@ -20,6 +20,8 @@ final class TextDamage {
                     Pattern.compile("(?<![^ “(])[\\p{L}\\d][\\p{L}\\d-]*+(?: [\\p{L}\\d][\\p{L}\\d-]*+){" + more + "}"))
             .toList();
 
+    private static final Pattern AFTER_ABBREVIATION = Pattern.compile("(?<=\\b\\p{Lu}\\p{Ll}{0,2}\\.) (?=\\p{L})");
+
     private static final List<String> MARKUP =
             List.of("%s", "%s", "%s", "[%s](https://example.org/page)", "**%s**", "*%s*");
 
@@ -80,7 +82,9 @@ final class TextDamage {
                 broken.append(markup.replace("%s", phrase.group())).append(lineBreak);
                 copied = phrase.end();
             }
-            return broken.append(text, copied, text.length()).toString().strip();
+            broken.append(text, copied, text.length());
+            // These breaks look like the end of a sentence, and are too rare to learn otherwise.
+            return replaceSome(AFTER_ABBREVIATION, broken.toString().strip(), lineBreak, 0.1, random);
         };
     }
 }
