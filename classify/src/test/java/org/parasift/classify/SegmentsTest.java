@@ -141,8 +141,9 @@ class SegmentsTest {
                 "Perú y Ecuador reabrieron el lunes el puente de Huaquillas, cerrado desde hacía once días por una disputa fronteriza.",
                 "Lima acusa a Quito de tolerar el contrabando de combustible en la frontera, algo que el gobierno ecuatoriano niega.",
                 "Los dos países libraron una breve guerra en 1995 y firmaron la paz tres años después, con la mediación de Brasil.");
-        String text = join(" ", story, "Síguenos en Facebook y Twitter. Todos los derechos reservados.");
-        assertThat(cleaner.clean(text).text()).isEqualTo(join(" ", story));
+        String text =
+                join(" ", story, "Suscríbete a nuestro boletín y recibe cada mañana las noticias más importantes.");
+        assertThat(cleaner.dropThreshold(0.5).clean(text).text()).isEqualTo(join(" ", story));
     }
 
     @ParameterizedTest
@@ -162,6 +163,41 @@ class SegmentsTest {
         assertThat(broken)
                 .allMatch(line -> line.basis() == Basis.JOINED_LINES
                         && line.probability() == broken.get(0).probability());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "The banner read \"Sign up now! Subscribe to our newsletter! Click here!\" according to the police.",
+                "The study was written by Prof. Anna Berg, Reuters Institute, Oxford.",
+                "The ministers will meet again in Palo Alto, Calif. Sept. 12, 2030 at 10 a.m. ET",
+                "The photo was first published by Yahoo! News and Getty Images.",
+                "Physicists write the neutrino as $\\nu$ and the gradient as $\\nabla$"
+            })
+    void neverRemovesPartOfASentence(String sentence) {
+        for (String separator : List.of(" ", "\n")) {
+            String rest = cleaner.clean(join(separator, STORY) + " " + sentence).text();
+            assertThat(rest).isIn(join(separator, STORY), join(separator, STORY) + " " + sentence);
+        }
+    }
+
+    @Test
+    void aPhraseAppliesToAllLinesOfABrokenSentenceButToOneRowOfATable() {
+        String sentence = "The minister said in a post on\nTwitter\nthat the bridge was open.";
+        String table = "| Source | Posts |\n| Telegram | 40 |";
+        String text = join("\n", STORY, sentence, table, "| Twitter | 85 |");
+        assertThat(cleaner.drop("twitter")
+                        .keep("telegram", "source")
+                        .clean(text)
+                        .text()
+                        .strip())
+                .isEqualTo(join("\n", STORY, table));
+    }
+
+    @Test
+    void aParagraphThatContainsLineBreaksIsNotDivided() {
+        Article whole = Article.of("", List.of(join("\n", STORY, PROMPT, NOTICE)));
+        assertThat(cleaner.clean(whole).segments()).hasSize(1);
     }
 
     @Test

@@ -37,7 +37,9 @@ class StoryKindsTest {
                         + "Traders in both towns have demanded compensation for the business that they lost."
             })
     void keepsStoryTextThatResemblesBoilerplate(String end) {
-        assertThat(cleaner.clean(STORY + end + "\nShare this article\n").text()).isEqualTo(STORY + end + "\n");
+        String text = STORY + end + "\nShare this article\n";
+        assertThat(cleaner.wholeLines().clean(text).text()).isEqualTo(STORY + end + "\n");
+        assertThat(cleaner.clean(text).text()).isEqualTo(STORY + end.replace(" (Photo: Luis Paredes/AFP)", "") + "\n");
     }
 
     @Test
