@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.io.internal.read.RecordLimit;
+import org.parasift.io.internal.write.CompressedOutput;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.AtomicFile;
 
