@@ -8,7 +8,10 @@ public enum Basis {
     SUBJECT,
     /** None: the model was not trained on the text's language or script, so the paragraph is marked for review. */
     UNKNOWN_LANGUAGE,
-    /** None: a linear model knows none of the words, so a paragraph that its bias would drop is marked for review. */
+    /**
+     * None: a linear model knows none of the words, so a paragraph that it would drop is marked for review. A model with
+     * pretrained vectors still drops it if the probability is at least 0.9.
+     */
     UNKNOWN_WORDS,
     /** The paragraph formed by joining wrapped lines, a broken sentence or a table; all its lines get the same prediction. */
     JOINED_LINES,

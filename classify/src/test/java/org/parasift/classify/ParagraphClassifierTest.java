@@ -3,13 +3,16 @@ package org.parasift.classify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.segment.ArticleSettings;
 import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.weights.Logistic;
+import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
+import org.parasift.features.VectorTable;
 import org.parasift.text.Article;
 
 class ParagraphClassifierTest {
@@ -122,6 +125,28 @@ class ParagraphClassifierTest {
     private static double[] scores(Model model, String text) {
         SegmentTable table = model.pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
         return table.get(0).scores.values();
+    }
+
+    @Test
+    void pretrainedVectorsAloneDropOnlyWhatTheyAreCertainOf() {
+        VectorTable table = VectorTable.of(
+                List.of("valoshkin", "boletín", "troops"),
+                List.of(new float[] {1, 3}, new float[] {1, 0}, new float[] {1, 3}));
+        FeatureRecipe texts = FeatureRecipe.texts();
+        List<FeatureFamily> families = new ArrayList<>(texts.families());
+        families.add(new FeatureFamily.Vectors(table));
+        FeatureRecipe recipe = new FeatureRecipe(texts.tailorings(), families, texts.weighting());
+        ParagraphClassifier classifier =
+                ParagraphClassifier.of(Models.with(recipe, Map.of("vector:0", 5.0, "word:troops", 0.01)));
+
+        Verdict guessed = classifier.classifyText("Valoshkin");
+        assertThat(guessed.probability("spam")).isBetween(0.5, 0.9);
+        assertThat(guessed.decision()).isEqualTo(Decision.REVIEW);
+        assertThat(guessed.basis()).isEqualTo(Basis.UNKNOWN_WORDS);
+        assertThat(classifier.classifyText("Boletín").decision()).isEqualTo(Decision.DROP);
+        Verdict known = classifier.classifyText("Troops");
+        assertThat(known.probability("spam")).isBetween(0.5, 0.9);
+        assertThat(known.decision()).isEqualTo(Decision.DROP);
     }
 
     @Test

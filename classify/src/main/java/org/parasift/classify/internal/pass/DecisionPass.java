@@ -8,6 +8,7 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
 
 /**
@@ -43,8 +44,7 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         if (segment.basis.isUnreadable()) {
             segment.decision = Decision.REVIEW;
         }
-        // Only a linear model's bias would drop the segment.
-        if (segment.decision == Decision.DROP && !prediction.scores().knowsFeatures()) {
+        if (segment.decision == Decision.DROP && lacksEvidence(segment, dropLabel)) {
             segment.decision = Decision.REVIEW;
             segment.basis = Basis.UNKNOWN_WORDS;
         }
@@ -73,6 +73,14 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
     private boolean topicChangesDecision(Segment segment) {
         return segment.prediction.isDecidedByTopic()
                 && policy.decide(segment.prediction.ownSpamProbability()) != segment.decision;
+    }
+
+    /** Returns whether only a linear model's bias, or an uncertain guess from pretrained vectors, would drop a segment. */
+    private static boolean lacksEvidence(Segment segment, int dropLabel) {
+        SegmentScores scores = segment.prediction.scores();
+        return !scores.knowsFeatures()
+                || (segment.prediction.probabilities()[dropLabel] < CERTAIN
+                        && scores.scorer().reliesOnVectors(scores.index()));
     }
 
     private static boolean isDoubtfulDrop(Segment segment, int label) {

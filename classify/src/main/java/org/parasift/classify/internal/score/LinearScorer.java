@@ -39,6 +39,15 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
             }
 
             @Override
+            public boolean reliesOnVectors(int paragraph) {
+                if (extractor.recipe().vectorTable().isEmpty()) {
+                    return false;
+                }
+                extractor.bags(page, paragraph, features);
+                return features.size() > 0 && !weights.knowsAny(features);
+            }
+
+            @Override
             public List<Reason> reasons(int paragraph, int output) {
                 FeatureNames names = new FeatureNames();
                 extractor.extract(page, paragraph, names);

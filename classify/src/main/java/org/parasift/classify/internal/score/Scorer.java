@@ -31,6 +31,11 @@ public interface Scorer {
             return true;
         }
 
+        /** Returns whether the model has weights for none of a paragraph's words, and reads them only through vectors. */
+        default boolean reliesOnVectors(int paragraph) {
+            return false;
+        }
+
         /** Returns whether the scored text is an error, bot-check or region-block page. */
         default boolean isErrorPage() {
             return false;

@@ -33,6 +33,11 @@ public interface SegmentScorer {
     /** Splits one score of a segment into the contributions of features. */
     Explanation explain(Verdict verdict, int segment, int output);
 
+    /** Returns whether a segment's words count only through pretrained vectors, because none occurred in training. */
+    default boolean reliesOnVectors(int segment) {
+        return false;
+    }
+
     /** Returns whether the scores come from the markup of a web page. */
     default boolean readsMarkup() {
         return false;

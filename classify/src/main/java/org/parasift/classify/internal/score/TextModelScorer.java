@@ -57,6 +57,11 @@ public final class TextModelScorer implements SegmentScorer {
     }
 
     @Override
+    public boolean reliesOnVectors(int segment) {
+        return worker.reliesOnVectors(segment);
+    }
+
+    @Override
     public int ownOutputs() {
         return model.ownOutputs();
     }
