@@ -5,10 +5,7 @@ import static org.parasift.cli.SiteSamples.ARTICLES;
 import static org.parasift.cli.SiteSamples.FOOTER;
 import static org.parasift.cli.SiteSamples.footers;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -20,8 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.parasift.cli.output.Console;
-import org.parasift.cli.output.RecordOutput;
 
 /** Tests {@code clean --learn-templates}, and resuming a run with templates. */
 class LearnTemplatesTest {
@@ -135,19 +130,7 @@ class LearnTemplatesTest {
 
     /** Ends a run when it reports the blank file. */
     private void interruptAtTheFirstFailure(String[] words) {
-        ByteArrayOutputStream err = new ByteArrayOutputStream() {
-            private boolean interrupted;
-
-            @Override
-            public void flush() {
-                if (!interrupted && toString(StandardCharsets.UTF_8).contains("blank.txt")) {
-                    interrupted = true;
-                    throw new IllegalStateException("interrupted by the test");
-                }
-            }
-        };
-        Parasift.run(new Console(new RecordOutput(OutputStream.nullOutputStream(), "out"), err, root), words);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("interrupted by the test");
+        Run.interruptAtMessage(root, "blank.txt", words);
     }
 
     /** Returns the files of a folder by name, without the folder's own name in their texts. */

@@ -1,9 +1,12 @@
 package org.parasift.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +76,23 @@ record Run(int code, String out, String err) {
     static Run onto(ByteArrayOutputStream out, Path root, String input, Object... args) {
         byte[] bytes = input.getBytes(StandardCharsets.UTF_8);
         return run(out, root, console -> new ByteArrayInputStream(bytes), Console.Terminal.NONE, args);
+    }
+
+    /** Starts a run, and ends it when it prints a message with the given text. */
+    static void interruptAtMessage(Path root, String text, String... words) {
+        ByteArrayOutputStream err = new ByteArrayOutputStream() {
+            private boolean interrupted;
+
+            @Override
+            public void flush() {
+                if (!interrupted && toString(StandardCharsets.UTF_8).contains(text)) {
+                    interrupted = true;
+                    throw new IllegalStateException("interrupted by the test");
+                }
+            }
+        };
+        Parasift.run(new Console(new RecordOutput(OutputStream.nullOutputStream(), "out"), err, root), words);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("interrupted by the test");
     }
 
     private static Run run(

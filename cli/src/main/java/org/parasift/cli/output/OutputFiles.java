@@ -210,7 +210,7 @@ public final class OutputFiles implements AutoCloseable {
         noted = System.nanoTime();
     }
 
-    /** Completes the files and moves them to their final names. */
+    /** Completes the files and moves them to their final names. The first comes last, because it may replace the input. */
     public synchronized void complete() throws IOException {
         if (finished) {
             throw new IOException("interrupted");
@@ -219,7 +219,9 @@ public final class OutputFiles implements AutoCloseable {
         finished = true;
         for (AtomicFile file : files) {
             file.sync();
-            file.complete();
+        }
+        for (int i = files.size() - 1; i >= 0; i--) {
+            files.get(i).complete();
         }
         if (resumable) {
             Files.deleteIfExists(note);

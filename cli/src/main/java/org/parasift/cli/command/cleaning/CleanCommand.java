@@ -229,34 +229,64 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private void write(InputReadings readings, String how) throws IOException {
+        try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
+                Rejects rejected = rejects) {
+            Optional<TemplateCheckpoint> checkpoint = checkpoint(how);
+            Optional<StagedFiles> staged = Optional.ofNullable(folder).map(StagedFiles::new);
+            if (staged.filter(StagedFiles::arePartlyApplied).isPresent()) {
+                check(resume, folder + ": an interrupted run has replaced only some of the files (add --resume)");
+                replacedInput = true;
+            } else {
+                write(readings, how, into, rejected, checkpoint);
+            }
+            if (staged.isPresent()) {
+                staged.get().apply();
+            }
+            if (checkpoint.isPresent()) {
+                checkpoint.get().delete();
+            }
+        }
+    }
+
+    private void write(
+            InputReadings readings,
+            String how,
+            @Nullable OutputFolder into,
+            @Nullable Rejects rejected,
+            Optional<TemplateCheckpoint> checkpoint)
+            throws IOException {
         List<Path> others = new ArrayList<>();
         if (removed != null && !OptionValues.isDash(removed)) {
             others.add(removed);
         }
         int rejectsIndex = others.size() + (output.toFile() ? 1 : 0);
-        Optional.ofNullable(rejects).flatMap(Rejects::file).ifPresent(others::add);
-        try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
-                Rejects rejected = rejects) {
-            Optional<TemplateCheckpoint> checkpoint = checkpoint(how);
-            write(others, () -> how, files -> {
-                if (rejected != null) {
-                    rejected.open(files, rejectsIndex);
-                }
+        Optional.ofNullable(rejected).flatMap(Rejects::file).ifPresent(others::add);
+        write(others, () -> how, files -> {
+            if (rejected != null) {
+                rejected.open(files, rejectsIndex);
+            }
+            try (InPlaceJournal journal = into != null && files == null ? openJournal() : null) {
+                prepareTemplates(readings, checkpoint);
                 if (into == null) {
-                    prepareTemplates(readings, checkpoint);
                     toStream(readings, files);
                 } else {
-                    try (InPlaceJournal journal = files == null ? openJournal() : null) {
-                        prepareTemplates(readings, checkpoint);
-                        toFolder(readings, files, into, journal);
-                    }
+                    toFolder(readings, files, into, journal);
                 }
-                if (rejected != null) {
-                    rejected.end();
-                }
-            });
-            if (checkpoint.isPresent()) {
-                checkpoint.get().delete();
+            }
+            if (rejected != null) {
+                rejected.end();
+            }
+            if (replacedInput) {
+                keepEarlier(others);
+            }
+        });
+    }
+
+    /** Copies the log and rejects of an earlier run, which may have all that is left of the text it removed from the input. */
+    private void keepEarlier(List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (Files.isRegularFile(file) && Files.size(file) > 0) {
+                console.complain("kept the earlier " + file + " as " + NumberedNames.copy(AtomicFile.linked(file)));
             }
         }
     }
@@ -312,13 +342,19 @@ public final class CleanCommand extends ArticleCommand {
     private void toFolder(
             InputReadings readings, @Nullable OutputFiles files, OutputFolder into, @Nullable InPlaceJournal journal)
             throws IOException {
+        Path path = Objects.requireNonNull(folder);
+        StagedFiles staged = new StagedFiles(path);
+        if (files == null || files.records() == 0) {
+            staged.discard();
+        }
         boolean keepsFiles = resume && removed == null && rejects == null;
-        FolderSink.Target target = new FolderSink.Target(Objects.requireNonNull(folder), into, journal, keepsFiles);
+        FolderSink.Target target =
+                new FolderSink.Target(path, into, journal, files == null ? null : staged, keepsFiles);
         scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
         DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
         FolderSink sink = new FolderSink(recordCleaner(), recordOptions(), target, spans(files), run);
         exitCode = sink.fill(console);
-        replacedInput |= sink.replacedInput();
+        replacedInput |= sink.replacedInput() || staged.exist();
         run.sum();
     }
 

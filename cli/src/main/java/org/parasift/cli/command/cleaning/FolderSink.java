@@ -31,14 +31,24 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
      * The output folder, and what an interrupted run has left in it.
      *
      * @param journal lists the finished files if the input is cleaned in place; otherwise null
+     * @param staged receives the files that replace an input if the run also writes a log or rejects file; otherwise null
      * @param keepsFiles whether, without a journal, a file that exists is finished
      */
-    record Target(Path path, OutputFolder files, @Nullable InPlaceJournal journal, boolean keepsFiles) {
+    record Target(
+            Path path,
+            OutputFolder files,
+            @Nullable InPlaceJournal journal,
+            @Nullable StagedFiles staged,
+            boolean keepsFiles) {
         boolean isFinished(String name) {
             return journal == null ? keepsFiles && files.has(name) : journal.isFinished(name);
         }
 
-        void write(String name, String text) throws IOException {
+        void write(String name, String text, boolean replacesInput) throws IOException {
+            if (replacesInput && staged != null) {
+                staged.add(name, text);
+                return;
+            }
             if (journal != null) {
                 journal.add(name, text);
             }
@@ -102,12 +112,15 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         if (result != null && options.skipOffTopic() && result.isDroppedAsOffTopic()) {
             stale += target.files().has(name) ? 1 : 0;
         } else if (document instanceof Document.Text text && !target.isFinished(name)) {
-            Optional<String> conflict = conflict(text, name);
-            if (conflict.isPresent()) {
+            Path file = target.path().resolve(name);
+            Optional<String> conflict = cleaning.tally().guard().conflict(file);
+            boolean inPlace = conflict.isPresent() && canCleanInPlace(text, file);
+            if (conflict.isPresent() && !inPlace) {
                 run.fail(name + ": --out-dir would overwrite " + conflict.get());
                 return;
             }
-            target.write(name, entry.text());
+            replacedInput |= inPlace;
+            target.write(name, entry.text(), inPlace);
         }
         if (spans != null) {
             spans.write(entry.log());
@@ -120,16 +133,11 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }
 
-    /** Describes the file that writing a record would destroy, if any. */
-    private Optional<String> conflict(Document.Text text, String name) throws IOException {
-        Path file = target.path().resolve(name);
+    /** Returns whether a file is the source of a record, and can be replaced without losing anything else. */
+    private boolean canCleanInPlace(Document.Text text, Path file) throws IOException {
         String source = text.origin().file();
-        Optional<String> conflict = cleaning.tally().guard().conflict(file);
-        boolean inPlace = conflict.isPresent()
-                && OverwriteGuard.same(file, Path.of(source))
+        return OverwriteGuard.same(file, Path.of(source))
                 && InPlaceCleaning.obstacle(source, cleaning.input().readOptions(), options.format(), true)
                         .isEmpty();
-        replacedInput |= inPlace;
-        return inPlace ? Optional.empty() : conflict;
     }
 }

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.document.Document;
@@ -24,8 +23,6 @@ import org.parasift.io.internal.write.OriginalRecords;
  * content is reused, so repeating or resuming a run adds no duplicates.
  */
 final class RejectsFolder implements Closeable {
-    private static final Pattern SUFFIX = Pattern.compile("(?i)(\\.[^./]+)?(\\.(gz|zst|xz|br))?$");
-
     private final Path path;
     private final boolean csvSafe;
     private final OutputFolder folder;
@@ -55,7 +52,7 @@ final class RejectsFolder implements Closeable {
         byte[] content = content(text);
         String file;
         do {
-            file = numbered(name, numbers.merge(name, 1, Integer::sum));
+            file = NumberedNames.of(name, numbers.merge(name, 1, Integer::sum));
         } while (!isAvailable(file, content, guard) || !folder.take(file));
         if (!folder.has(file)) {
             folder.write(file, content);
@@ -67,7 +64,7 @@ final class RejectsFolder implements Closeable {
     void skip(Document.Text text) throws IOException {
         String name = name(text);
         int number = numbers.getOrDefault(name, 0) + 1;
-        String file = numbered(name, number);
+        String file = NumberedNames.of(name, number);
         if (!isAlreadyCopied(text) && folder.has(file) && hasContent(file, content(text)) && folder.take(file)) {
             numbers.put(name, number);
             lastSource = text.origin().file();
@@ -101,10 +98,6 @@ final class RejectsFolder implements Closeable {
 
     private static OutputFormat format(Document.Text text) {
         return OriginalRecords.closestTo(text.origin().format());
-    }
-
-    private static String numbered(String name, int number) {
-        return number == 1 ? name : SUFFIX.matcher(name).replaceFirst("-" + number + "$0");
     }
 
     private boolean isAvailable(String file, byte[] content, OverwriteGuard guard) throws IOException {

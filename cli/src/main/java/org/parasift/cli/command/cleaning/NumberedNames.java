@@ -1,0 +1,29 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** Numbers file names before their suffix, so that files which would have the same name can all be kept. */
+final class NumberedNames {
+    private static final Pattern SUFFIX = Pattern.compile("(?i)(\\.[^./]+)?(\\.(gz|zst|xz|br))?$");
+
+    private NumberedNames() {}
+
+    /** Returns the name itself for 1, and a name such as {@code a-2.csv.gz} for higher numbers. */
+    static String of(String name, int number) {
+        return number == 1 ? name : SUFFIX.matcher(name).replaceFirst("-" + number + "$0");
+    }
+
+    /** Copies a file to the first free numbered name beside it, and returns the copy. */
+    static Path copy(Path file) throws IOException {
+        for (int number = 2; ; number++) {
+            Path copy = file.resolveSibling(of(file.getFileName().toString(), number));
+            if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
+                return Files.copy(file, copy);
+            }
+        }
+    }
+}
