@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
@@ -41,7 +42,7 @@ public final class ParagraphClassifier {
     private static @Nullable ParagraphClassifier builtIn;
 
     private final Model model;
-    private final ThreadLocal<Analyzer> analyzers;
+    private final Analyzers analyzers;
     private final ArticleSettings settings;
     private final Markup markup;
 
@@ -60,11 +61,7 @@ public final class ParagraphClassifier {
     }
 
     private ParagraphClassifier(
-            Model model,
-            ThreadLocal<Analyzer> analyzers,
-            ArticleSettings settings,
-            Markup markup,
-            Supplier<String> site) {
+            Model model, Analyzers analyzers, ArticleSettings settings, Markup markup, Supplier<String> site) {
         this.site = site;
         this.model = model;
         this.analyzers = analyzers;
@@ -109,7 +106,7 @@ public final class ParagraphClassifier {
     public static ParagraphClassifier of(Model model) {
         return new ParagraphClassifier(
                 model,
-                ThreadLocal.withInitial(model.pipeline()::analyzer),
+                new Analyzers(model.pipeline()::analyzer),
                 ArticleSettings.DEFAULT,
                 model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE,
                 () -> "");
@@ -247,7 +244,9 @@ public final class ParagraphClassifier {
      * @return the status and probability, or empty if the model has no {@linkplain Model#topicModel() topic model}
      */
     public Optional<Topic> topic(Article article) {
-        return model.topicModel().map(present -> articleTopic(article).result());
+        return model.topicModel()
+                .map(present -> analyzers.use(
+                        analyzer -> articleTopic(analyzer, article).result()));
     }
 
     /**
@@ -258,7 +257,9 @@ public final class ParagraphClassifier {
      * @return the contributions by descending magnitude, positive in favour of the topic; empty if the topic is not checked
      */
     public List<Reason> explainTopic(Article article) {
-        return model.topicModel().isEmpty() ? List.of() : articleTopic(article).words();
+        return model.topicModel().isEmpty()
+                ? List.of()
+                : analyzers.use(analyzer -> articleTopic(analyzer, article).words());
     }
 
     /**
@@ -271,7 +272,7 @@ public final class ParagraphClassifier {
     public String language(Article article) {
         return model.pipeline().languageDetector().isEmpty()
                 ? LanguageDetector.UNKNOWN
-                : analyze(article).language();
+                : analyzers.use(analyzer -> analyze(analyzer, article).language());
     }
 
     /**
@@ -295,20 +296,19 @@ public final class ParagraphClassifier {
      * @return one prediction per paragraph, in order
      */
     public List<Verdict> classify(Article article) {
+        return analyzers.use(analyzer -> classify(analyzer, article));
+    }
+
+    private List<Verdict> classify(Analyzer analyzer, Article article) {
         if (!settings.anyTopic()) {
-            analyzers.get().discard(); // so that benchmarks measure every call
+            analyzer.discard(); // so that benchmarks measure every call
         }
-        SegmentTable table = analyze(article);
-        try {
-            List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
-            for (Paragraph paragraph : article.paragraphs()) {
-                verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
-            }
-            return verdicts;
-        } catch (OutOfMemoryError e) {
-            analyzers.get().release(); // lets the caller continue with the next article
-            throw e;
+        SegmentTable table = analyze(analyzer, article);
+        List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
+        for (Paragraph paragraph : article.paragraphs()) {
+            verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
         }
+        return verdicts;
     }
 
     /**
@@ -321,14 +321,9 @@ public final class ParagraphClassifier {
      *     segment, and the index of the paragraph that contains it
      */
     public List<Verdict> classifySegments(Article article) {
-        try {
-            return segments(article).stream()
-                    .map(segment -> verdict(segment.row(), segment.span()))
-                    .toList();
-        } catch (OutOfMemoryError e) {
-            analyzers.get().release();
-            throw e;
-        }
+        return analyzers.use(analyzer -> segments(analyzer, article).stream()
+                .map(segment -> verdict(segment.row(), segment.span()))
+                .toList());
     }
 
     /**
@@ -338,9 +333,9 @@ public final class ParagraphClassifier {
      * @return one explanation per segment, in text order
      */
     public List<Explanation> explainSegments(Article article) {
-        return segments(article).stream()
+        return analyzers.use(analyzer -> segments(analyzer, article).stream()
                 .map(segment -> segment.row().prediction.explain(verdict(segment.row(), segment.span())))
-                .toList();
+                .toList());
     }
 
     /**
@@ -351,7 +346,7 @@ public final class ParagraphClassifier {
      * @return a new article, or the same one if it has no such lines or the model has no {@link SegmentModel}
      */
     public Article restoreLineBreaks(Article article) {
-        return analyzers.get().restoreLineBreaks(article);
+        return analyzers.use(analyzer -> analyzer.restoreLineBreaks(article));
     }
 
     /** Returns the segments that continue the paragraph of the previous one after a misplaced line break. */
@@ -367,7 +362,11 @@ public final class ParagraphClassifier {
     }
 
     private List<ScoredSegment> segments(Article article) {
-        return analyzers.get().segments(analyze(article));
+        return analyzers.use(analyzer -> segments(analyzer, article));
+    }
+
+    private List<ScoredSegment> segments(Analyzer analyzer, Article article) {
+        return analyzer.segments(analyze(analyzer, article));
     }
 
     /**
@@ -377,18 +376,19 @@ public final class ParagraphClassifier {
      * @return the prediction
      */
     public Verdict classifyText(String text) {
-        return verdict(analyzeText(text).get(0), new Paragraph(0, 0, 0, text.length()));
+        return analyzers.use(
+                analyzer -> verdict(analyzeText(analyzer, text).get(0), new Paragraph(0, 0, 0, text.length())));
     }
 
-    private SegmentTable analyzeText(String text) {
+    private SegmentTable analyzeText(Analyzer analyzer, String text) {
         // These models have learned that a headline on its own is a story, but only their second stage knows it.
         if (model.pipeline().generation() == Generation.NEWS_4) {
             Article line = ParagraphSplitter.split("", text);
             if (line.paragraphs().size() == 1) {
-                return analyzers.get().analyze(line, settings);
+                return analyzer.analyze(line, settings);
             }
         }
-        return analyzers.get().analyze(text, settings);
+        return analyzer.analyze(text, settings);
     }
 
     /**
@@ -399,7 +399,8 @@ public final class ParagraphClassifier {
      * @return the prediction and the contributions to its score
      */
     public Explanation explain(Article article, int paragraph) {
-        return explanation(analyze(article), article.paragraphs().get(paragraph));
+        return analyzers.use(analyzer ->
+                explanation(analyze(analyzer, article), article.paragraphs().get(paragraph)));
     }
 
     /**
@@ -409,10 +410,12 @@ public final class ParagraphClassifier {
      * @return one explanation per paragraph, in order
      */
     public List<Explanation> explain(Article article) {
-        SegmentTable table = analyze(article);
-        return article.paragraphs().stream()
-                .map(paragraph -> explanation(table, paragraph))
-                .toList();
+        return analyzers.use(analyzer -> {
+            SegmentTable table = analyze(analyzer, article);
+            return article.paragraphs().stream()
+                    .map(paragraph -> explanation(table, paragraph))
+                    .toList();
+        });
     }
 
     /** {@return a new session, which classifies text on one thread without allocating} */
@@ -422,7 +425,7 @@ public final class ParagraphClassifier {
 
     /** Returns the template that decides a paragraph, if any. */
     Optional<Template> template(Article article, int paragraph) {
-        return template(analyze(article).ofLine(paragraph));
+        return analyzers.use(analyzer -> template(analyze(analyzer, article).ofLine(paragraph)));
     }
 
     /** Returns the template that decides the segment with an index in {@link #classifySegments}, if any. */
@@ -438,26 +441,28 @@ public final class ParagraphClassifier {
 
     /** Describes why a paragraph is dropped. */
     String removalReason(Article article, Verdict verdict) {
-        return RemovalReasons.of(verdict.basis()).orElseGet(() -> {
-            Segment segment = analyze(article).ofLine(verdict.paragraph().index());
-            return RemovalReasons.of(verdict, segment.prediction, model.policy().dropLabel());
-        });
+        return removalReason(verdict, analyzer -> analyze(analyzer, article)
+                .ofLine(verdict.paragraph().index()));
     }
 
     /** Describes why the segment with an index in {@link #classifySegments} is dropped. */
     String removalReason(Article article, int segment, Verdict verdict) {
-        SegmentPrediction prediction = segments(article).get(segment).row().prediction;
+        return removalReason(
+                verdict, analyzer -> segments(analyzer, article).get(segment).row());
+    }
+
+    private String removalReason(Verdict verdict, Function<Analyzer, Segment> row) {
         return RemovalReasons.of(verdict.basis())
-                .orElseGet(() ->
-                        RemovalReasons.of(verdict, prediction, model.policy().dropLabel()));
+                .orElseGet(() -> analyzers.use(analyzer -> RemovalReasons.of(
+                        verdict, row.apply(analyzer).prediction, model.policy().dropLabel())));
     }
 
     /** Analyzes an article by its markup if it is the text of the configured page, or else by its text. */
-    private SegmentTable analyze(Article article) {
+    private SegmentTable analyze(Analyzer analyzer, Article article) {
         if (markup.model == null
                 || markup.page == null
                 || !markup.page.article().equals(article)) {
-            return analyzers.get().analyze(article, settings);
+            return analyzer.analyze(article, settings);
         }
         ScoredPage page = scoredPage;
         if (page == null) {
@@ -466,11 +471,11 @@ public final class ParagraphClassifier {
                     article, markup.page.metadata().language(), new MarkupScorer(blocks, markup.bodyOnly));
             scoredPage = page;
         }
-        return analyzers.get().analyze(page, settings);
+        return analyzer.analyze(page, settings);
     }
 
-    private ArticleTopic articleTopic(Article article) {
-        return analyzers.get().topic(analyze(article));
+    private ArticleTopic articleTopic(Analyzer analyzer, Article article) {
+        return analyzer.topic(analyze(analyzer, article));
     }
 
     private static Explanation explanation(SegmentTable table, Paragraph paragraph) {

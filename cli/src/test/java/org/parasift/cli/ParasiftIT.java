@@ -217,6 +217,23 @@ class ParasiftIT {
     }
 
     @Test
+    void theBuffersOfAFailedAnalysisLeaveRoomToPassTheRecordOn() throws Exception {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < 33_000; i++) {
+            text.append("The ministers met for round ").append(i);
+            text.append(" of the border talks, and both governments said that the sanctions would remain.\\n");
+        }
+        String small = "{\"text\":\"The talks went on.\"}\n";
+        Files.writeString(here.resolve("long.jsonl"), small + "{\"id\":\"b\",\"text\":\"" + text + "\"}\n" + small);
+
+        Run run = launch(
+                Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx128m"), "clean", "long.jsonl", "-o", "rest.jsonl");
+
+        assertThat(run.err()).contains("b: out of memory", "3 records read, 1 failed");
+        assertThat(Files.readAllLines(here.resolve("rest.jsonl")).size()).isEqualTo(3);
+    }
+
+    @Test
     void aLineBeyondTheLimitIsNeverHeld() throws Exception {
         String lines = "{ head -c 50000000 /dev/zero | tr '\\0' a; echo; echo '{\"text\":\"The talks went on.\"}'; }";
         Run run = process(

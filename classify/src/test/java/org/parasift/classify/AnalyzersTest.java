@@ -1,0 +1,26 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+import org.parasift.classify.internal.pipeline.Analyzer;
+
+class AnalyzersTest {
+    @Test
+    void anAnalyzerIsReusedUntilItRunsOutOfMemory() {
+        Analyzers analyzers =
+                new Analyzers(ParagraphClassifier.builtIn().model().pipeline()::analyzer);
+        Analyzer first = analyzers.use(analyzer -> analyzer);
+        Analyzer second = analyzers.use(analyzer -> analyzer);
+        assertThat(second).isSameAs(first);
+
+        assertThatThrownBy(() -> analyzers.use(analyzer -> {
+                    throw new OutOfMemoryError();
+                }))
+                .isInstanceOf(OutOfMemoryError.class);
+
+        Analyzer third = analyzers.use(analyzer -> analyzer);
+        assertThat(third).isNotSameAs(first);
+    }
+}
