@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,9 +34,7 @@ final class DeclaredMetadata {
             .build();
     private static final Pattern ARTICLE_TYPE =
             Pattern.compile("(Article|BlogPosting|Report|(?<!Claim|Media|User|Employer)Review)\"");
-    private static final Pattern URL_VARIATION = Pattern.compile("^(https?:)?//(www\\.)?|/?#.*|/$");
-    private static final String SEGMENT_END = "(\\.[a-z]+){0,2}([/?;]|$)";
-    private static final Pattern PARAMETER = Pattern.compile("[?&](?!utm_|page=)([^?&=]++)=([^&]*+)");
+    private static final Pattern SITE_SUFFIX = Pattern.compile("(.+) (?:[-|\u2013\u2014\u00B7\u00BB]|::) (.+)");
     private static final Pattern WHITESPACE = Pattern.compile("\\s+");
 
     /** One story may have a headline for readers and another for search engines. */
@@ -193,7 +192,20 @@ final class DeclaredMetadata {
     /** Returns whether an item's headline, if any, is the page's. A related story may have no URL, but has its own headline. */
     private boolean hasSameHeadline(JsonNode item) {
         String headline = text(item.path("headline"));
-        return headline.isEmpty() || headline.equalsIgnoreCase(headline()) || isTitle(headline);
+        return headline.isEmpty()
+                || withoutSiteName(headline).equalsIgnoreCase(withoutSiteName(headline()))
+                || isTitle(headline);
+    }
+
+    /** Removes a suffix only if it is the site's name, since "Talks - what comes next" is another story than "Talks". */
+    private String withoutSiteName(String headline) {
+        Matcher parts = SITE_SUFFIX.matcher(headline);
+        return parts.matches() && isSiteName(parts.group(2)) ? parts.group(1) : headline;
+    }
+
+    private boolean isSiteName(String name) {
+        Matcher title = SITE_SUFFIX.matcher(tag("<title>"));
+        return name.equalsIgnoreCase(tag("og:site_name")) || (title.matches() && name.equalsIgnoreCase(title.group(2)));
     }
 
     /** Returns whether an item has the address of the page or of the best match. Any story may use the home page as a placeholder. */
@@ -219,7 +231,10 @@ final class DeclaredMetadata {
         String url = pageUrl();
         List<String> urls = addresses(item);
         boolean titled = isTitle(text(item.path("headline")));
-        if (!url.isEmpty() && !urls.isEmpty() && !titled && urls.stream().noneMatch(own -> isSamePage(own, url))) {
+        if (!url.isEmpty()
+                && !urls.isEmpty()
+                && !titled
+                && urls.stream().noneMatch(own -> PageAddresses.isSamePage(own, url))) {
             return -1;
         }
         boolean review = item.path("@type").toString().matches("(?!.*Article).*Review.*");
@@ -246,37 +261,13 @@ final class DeclaredMetadata {
                 .toList();
     }
 
-    /**
-     * Allows for the other addresses of one page: another host, further path segments or parameters, a suffix such as {@code .html},
-     * or the site's home page as a placeholder.
-     */
-    private static boolean isSamePage(String one, String other) {
-        String path = one.replaceAll("^[^/]*|/?(\\?.*|/amp)$", "");
-        boolean samePath = path.isEmpty()
-                || Pattern.compile(Pattern.quote(path) + SEGMENT_END)
-                        .matcher(other)
-                        .find();
-        Map<String, String> others = parameters(other);
-        return samePath
-                && parameters(one).entrySet().stream().allMatch(own -> others.getOrDefault(own.getKey(), own.getValue())
-                        .equals(own.getValue()));
-    }
-
-    /** Returns the query parameters that may select a story, such as {@code id=12}. */
-    private static Map<String, String> parameters(String url) {
-        return PARAMETER
-                .matcher(url)
-                .results()
-                .collect(Collectors.toMap(found -> found.group(1), found -> found.group(2), (first, second) -> first));
-    }
-
     private static String[] urls(JsonNode item) {
         JsonNode page = item.path("mainEntityOfPage");
         return new String[] {text(item.path("url")), text(page), text(page.path("@id")), text(page.path("url"))};
     }
 
     private String comparable(String url) {
-        return URL_VARIATION.matcher(resolve(url, "")).replaceAll("");
+        return PageAddresses.comparable(resolve(url, ""));
     }
 
     /** Resolves a relative URL against the base element and the first absolute URL of the page, if there is one. */

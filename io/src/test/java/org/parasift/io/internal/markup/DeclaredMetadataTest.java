@@ -41,6 +41,10 @@ class DeclaredMetadataTest {
                 "'headline':'Talks','articleBody':'The whole story' => The whole story",
                 "'articleBody':'The whole story' => The whole story",
                 "'url':'/news/123','headline':'For search engines','articleBody':'The whole story' => The whole story",
+                "'url':'/news/123?utm_source=x','headline':'Other','articleBody':'The whole story' => The whole story",
+                "'url':'/news/123/amp/','headline':'Other','articleBody':'The whole story' => The whole story",
+                "'url':'/news/123?id=4','headline':'Rain','articleBody':'A related story' => The lead",
+                "'url':'/?utm_source=x','headline':'Rain','articleBody':'A related story' => The lead",
                 "'headline':'Talks','articleBody':'' => The lead",
                 "'headline':'Rain','articleBody':'A related story' => The lead",
                 "'headline':'Rain','url':'https://a.test','articleBody':'A related story' => The lead",
@@ -62,10 +66,28 @@ class DeclaredMetadataTest {
         "/news/12.html, /news/12, true",
         "/en/news/12/2?from=rss, /news/12/amp, true",
         "/news/12, /, true",
+        "/story.php?123, /story.php?12, false",
+        "/story.php?12, /story.php?12&utm_source=a, true",
+        "/world/2024/12, /12, false",
+        "/world/border-talks-collapse, /border-talks-collapse, true",
+        "/news/caf%C3%A9, /news/caf\u00E9, true",
+        "/news/caf%C3%A9, /news/caf%c3%a9, true",
+        "/news/%D6%D0, /news/%B9%FA, false",
     })
     void addressesAreComparedByWholeSegments(String page, String item, boolean same) {
         String body = body("https://a.test" + page, "'url':'" + item + "','articleBody':'Story'");
         assertThat(body).isEqualTo(same ? "Story" : "");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Talks - Daily, Story", "Talks - what comes next, ''", "Rain - Daily, ''"})
+    void aHeadlineMayEndWithTheNameOfTheSite(String headline, String body) {
+        DeclaredMetadata declared = declared(
+                "https://a.test/news/123",
+                "'url':'/news/123','headline':'Talks'",
+                "'headline':'" + headline + "','articleBody':'Story'");
+        declared.visit(new Element("title").text("Talks | Daily"));
+        assertThat(declared.body()).isEqualTo(body);
     }
 
     @Test
@@ -84,13 +106,17 @@ class DeclaredMetadataTest {
     }
 
     private static String body(String address, String... items) {
+        return declared(address, items).body();
+    }
+
+    private static DeclaredMetadata declared(String address, String... items) {
         DeclaredMetadata declared = new DeclaredMetadata(address);
         for (String item : items) {
             String json = ("{'@type':'NewsArticle'," + item + "}").replace('\'', '"');
             declared.visit(
                     new Element("script").attr("type", "application/ld+json").appendChild(new DataNode(json)));
         }
-        return declared.body();
+        return declared;
     }
 
     @ParameterizedTest
