@@ -141,7 +141,19 @@ public final class CorpusReader {
                 .map(row -> row.labelled(row.label(), kinds.of(row.kind()), row.sure()))
                 .toList();
         Corpus corpus = new Corpus(name, file, plain, articles, ofKinds, hashes, replaced, notices);
-        return kind == LabelledRows.Kind.MULTI_LABEL ? corpus : corpus.spelled(labels, notices);
+        if (kind == LabelledRows.Kind.MULTI_LABEL) {
+            return corpus;
+        }
+        Corpus spelled = corpus.spelled(labels, notices);
+        reportSimilarLabels(spelled.counted(), file);
+        return spelled;
+    }
+
+    private void reportSimilarLabels(List<Example> rows, String file) {
+        SimilarLabels similar = new SimilarLabels(rows.stream().map(Example::label));
+        for (Example row : rows) {
+            similar.warning(row.label()).ifPresent(warning -> notices.add(warning, file + ":" + row.line()));
+        }
     }
 
     private Corpus classFolders(Path folder) throws IOException {

@@ -67,7 +67,20 @@ public final class MultiLabelCorpus {
                 .toList();
         MultiLabelCorpus corpus = new MultiLabelCorpus(texts, written);
         corpus.checkCells();
-        return corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
+        MultiLabelCorpus spelled =
+                corpus.spelled(LabelSpellings.commonest(written.stream().flatMap(List::stream)), texts.notices());
+        spelled.reportSimilarLabels();
+        return spelled;
+    }
+
+    private void reportSimilarLabels() {
+        SimilarLabels similar = new SimilarLabels(labelSets.stream().flatMap(List::stream));
+        for (int i = 0; i < rows.size(); i++) {
+            Example row = rows.get(i);
+            for (String label : labelSets.get(i)) {
+                similar.warning(label).ifPresent(warning -> texts.notices().add(warning, place(row)));
+            }
+        }
     }
 
     /** Rejects lists that would give meaningless labels: lists of objects, and one 0 or 1 per label. */

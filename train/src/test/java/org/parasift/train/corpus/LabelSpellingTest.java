@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What counts as one label however it is written, and what is none. */
 class LabelSpellingTest {
@@ -64,5 +66,35 @@ class LabelSpellingTest {
         CorpusOptions options = new CorpusOptions(
                 CsvColumns.USUAL, Optional.empty(), false, false, Optional.empty(), true, 1000, text -> text);
         assertThat(CorpusReader.read(file, options).labels()).containsExactly("NA", "a", "null");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "trade, '\"trade\"', 1, true",
+        "trade, Trade;, 2, true",
+        "trade, trades, 1, true",
+        "economy, economies, 1, true",
+        "trade, trdae, 1, true",
+        "trade, trades, 5, false",
+        "trade, travel, 1, false",
+        "Iran, Iraq, 1, false",
+        "C, C++, 1, false",
+        "grade 1, grade 2, 1, false",
+    })
+    void aRareLabelThatResemblesAFrequentOneIsReported(String frequent, String rare, int rows, boolean reported)
+            throws IOException {
+        StringBuilder csv = new StringBuilder("label,text\n");
+        for (int i = 0; i < 20 + rows; i++) {
+            String label = i < 20 ? frequent : rare;
+            csv.append('"')
+                    .append(label.replace("\"", "\"\""))
+                    .append("\",text ")
+                    .append(i)
+                    .append('\n');
+        }
+        Corpus corpus = corpus(folder, csv.toString());
+        assertThat(corpus.labels()).containsExactlyInAnyOrder(frequent, rare);
+        assertThat(corpus.notices().lines()).hasSize(reported ? 1 : 0).allSatisfy(line -> assertThat(line)
+                .contains(":22", "'" + rare + "' resembles '" + frequent + "'"));
     }
 }
