@@ -17,6 +17,9 @@ final class JobLeftovers {
     /** Names that jobs use with output of any format. */
     private static final Set<String> WORK_FOLDERS = Set.of("_temporary", "_spark_metadata");
 
+    /** The suffixes of an unfinished HDFS upload and of the marker that stands for a folder on S3. */
+    private static final List<String> WORK_SUFFIXES = List.of("._COPYING_", "_$folder$");
+
     private final Path root;
 
     /** The folders that hold Parquet files, directly or in partitions such as {@code site=cnn}. */
@@ -44,12 +47,16 @@ final class JobLeftovers {
         Path parent = root;
         for (Path name : root.relativize(file)) {
             Path entry = parent.resolve(name);
-            if (WORK_FOLDERS.contains(name(entry)) || (isReserved(entry) && tables.contains(parent))) {
+            if (isWorkName(name(entry)) || (isReserved(entry) && tables.contains(parent))) {
                 return Optional.of(entry);
             }
             parent = entry;
         }
         return Optional.empty();
+    }
+
+    private static boolean isWorkName(String name) {
+        return WORK_FOLDERS.contains(name) || WORK_SUFFIXES.stream().anyMatch(name::endsWith);
     }
 
     private static boolean isReserved(Path path) {

@@ -107,6 +107,18 @@ class FolderFilesTest {
     }
 
     @Test
+    void unfinishedUploadsAndFolderMarkersAreSkipped() throws IOException {
+        for (String name : List.of("part-0.json", "part-1.json._COPYING_", "day=1_$folder$")) {
+            Files.createFile(folder.resolve(name));
+        }
+        Notices notices = new Notices();
+        assertThat(found(notices)).containsExactly("|part-0.json");
+        assertThat(notices.lines())
+                .containsExactly(folder.resolve("day=1_$folder$") + ", " + folder.resolve("part-1.json._COPYING_")
+                        + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
+    }
+
+    @Test
     void linksAreFollowedButNotInCircles() throws IOException {
         Files.writeString(Files.createDirectory(folder.resolve("march")).resolve("a.txt"), "The talks go on.");
         Files.createSymbolicLink(folder.resolve("today"), Path.of("march"));
