@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 final class JsonFields {
     private static final int MAX_DEPTH = 100;
 
+    /** The parser's limit for objects and arrays, whether or not they lead to the text. */
+    private static final int MAX_NESTING = 1000;
+
     /** The number of distinct sets of member names that are cached. */
     private static final int MAX_FORMS = 1000;
 
@@ -37,7 +41,7 @@ final class JsonFields {
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxStringLength(Integer.MAX_VALUE)
-                    .maxNestingDepth(1000)
+                    .maxNestingDepth(MAX_NESTING)
                     .build())
             .build());
 
@@ -196,6 +200,29 @@ final class JsonFields {
     }
 
     static MalformedDataException broken(IOException e) {
+        MalformedDataException broken =
+                e instanceof StreamConstraintsException limit ? beyondLimit(limit) : syntaxError(e);
+        broken.initCause(e);
+        return broken;
+    }
+
+    /** Jackson gives no position for an exceeded limit, and names the limit only in its message. */
+    private static MalformedDataException beyondLimit(StreamConstraintsException e) {
+        String message = e.getOriginalMessage();
+        if (message.contains("nesting depth")) {
+            return new MalformedDataException(0, "deeply nested JSON", "at most " + MAX_NESTING + " levels");
+        }
+        if (message.startsWith("Name")) {
+            return new MalformedDataException(
+                    0,
+                    "a very long field name",
+                    "at most " + StreamReadConstraints.DEFAULT_MAX_NAME_LEN + " characters");
+        }
+        return new MalformedDataException(
+                0, "a very long number", "at most " + StreamReadConstraints.DEFAULT_MAX_NUM_LEN + " digits");
+    }
+
+    private static MalformedDataException syntaxError(IOException e) {
         long column = 0;
         String message = String.valueOf(e.getMessage());
         if (e instanceof JsonProcessingException json) {
@@ -204,10 +231,7 @@ final class JsonFields {
         }
         boolean python = message.contains("(code 39)");
         String expected = python ? "double quotes, as Python's json.dumps writes them" : "a JSON object";
-        MalformedDataException broken =
-                new MalformedDataException(0, "broken JSON at column " + column + ": " + message, expected);
-        broken.initCause(e);
-        return broken;
+        return new MalformedDataException(0, "broken JSON at column " + column + ": " + message, expected);
     }
 
     /** The relevant members of an object, collected while parsing it. */
