@@ -31,6 +31,14 @@ def test_the_module_passes_on_standard_input_and_the_exit_code():
     assert "--absent" in done.stderr
 
 
+@pytest.mark.parametrize("launcher", [[SCRIPT], [sys.executable, "-m", "parasift"]])
+def test_the_report_shows_the_command_that_was_run(tmp_path, launcher):
+    (tmp_path / "a.txt").write_text(SCRAPED)
+    run(*launcher, "clean", "a.txt", "-o", "b.txt", "--report", "report.html", cwd=tmp_path, check=True)
+    report = (tmp_path / "report.html").read_text(encoding="utf-8")
+    assert " ".join([os.path.basename(launcher[0]), *launcher[1:], "clean a.txt"]) in report
+
+
 def test_the_command_colours_its_output_on_a_terminal():
     reader, terminal = pty.openpty()
     environment = {**os.environ, "NO_COLOR": ""}

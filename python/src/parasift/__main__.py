@@ -18,7 +18,7 @@ def main() -> int:
         if os.name == "nt":
             return _run_as_child(sys.argv[1:])
         # Java replaces this process, so it receives all signals itself.
-        command = _java.command(sys.argv[1:], _terminal_properties())
+        command = _java.command(sys.argv[1:], [_launcher_property(), *_terminal_properties()])
         os.execve(command[0], command, _java.environment())
     except (JavaNotFoundError, OSError) as error:
         print(f"parasift: {error}", file=sys.stderr)
@@ -30,6 +30,13 @@ def _run_as_child(arguments: list[str]) -> int:
     signal.signal(signal.SIGINT, lambda number, frame: None)
     with tempfile.TemporaryDirectory(prefix="parasift-") as folder:
         return subprocess.call(_java.command(_java.portable(arguments, Path(folder))))
+
+
+def _launcher_property() -> str:
+    """Tells the program how it was started, for the command that its report shows."""
+    if Path(sys.argv[0]).name == "parasift":
+        return f"-Dparasift.script={sys.argv[0]}"
+    return f"-Dparasift.python={sys.executable}"
 
 
 def _terminal_properties() -> list[str]:

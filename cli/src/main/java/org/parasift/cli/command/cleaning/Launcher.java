@@ -12,7 +12,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 
 /**
  * Finds the words that start this program again from the same folder: {@code ./parasift} in a checkout, {@code parasift}
- * if it is on the search path, or {@code java -jar parasift.jar}.
+ * if it is on the search path, {@code python -m parasift}, or {@code java -jar parasift.jar}.
  *
  * @param properties the system properties, which the launch scripts set
  * @param searchPath the value of {@code PATH}
@@ -31,18 +31,27 @@ record Launcher(Properties properties, String searchPath, Path folder) {
             return List.of(NAME); // its shells do not accept a quoted path as a command
         }
         return script().map(this::wordsForScript)
+                .or(() -> path("parasift.python").map(this::wordsForModule))
                 .or(() -> jar().map(this::wordsForJar))
                 .orElse(List.of(NAME));
     }
 
-    /** Returns the launch script of the checkout or the distribution. */
+    /** Returns the launch script of the Python package, the checkout or the distribution. */
     private Optional<Path> script() {
+        return path("parasift.script").or(this::shellScript);
+    }
+
+    private Optional<Path> path(String property) {
+        return Optional.ofNullable(properties.getProperty(property)).map(folder::resolve);
+    }
+
+    private Optional<Path> shellScript() {
         String root = properties.getProperty("parasift.root", ".");
         if (!root.equals(".")) {
             return Optional.of(folder.resolve(root).resolve(NAME)).filter(Files::isRegularFile);
         }
-        return Optional.ofNullable(properties.getProperty("parasift.seeds"))
-                .map(seeds -> folder.resolve(seeds).resolveSibling("bin").resolve(NAME))
+        return path("parasift.seeds")
+                .map(seeds -> seeds.resolveSibling("bin").resolve(NAME))
                 .filter(Files::isRegularFile);
     }
 
@@ -58,11 +67,14 @@ record Launcher(Properties properties, String searchPath, Path folder) {
         return List.of(isOnPath ? NAME : shown(script));
     }
 
+    /** Links are not followed, because a virtual environment's interpreter is a link to one that lacks the package. */
+    private List<String> wordsForModule(Path python) {
+        String name = String.valueOf(python.getFileName());
+        boolean isOnPath = onPath(name).filter(python::equals).isPresent();
+        return List.of(isOnPath ? name : shown(python), "-m", NAME);
+    }
+
     private List<String> wordsForJar(Path jar) {
-        boolean isPythonPackage = Files.exists(jar.resolveSibling("__main__.py"));
-        if (isPythonPackage && onPath(NAME).isPresent()) {
-            return List.of(NAME);
-        }
         Path java = Path.of(properties.getProperty("java.home", ""), "bin", "java");
         boolean isOnPath =
                 onPath("java").filter(found -> OverwriteGuard.same(found, java)).isPresent();

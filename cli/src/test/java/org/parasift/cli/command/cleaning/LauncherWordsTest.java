@@ -42,7 +42,7 @@ class LauncherWordsTest {
     }
 
     @Test
-    void aJarIsStartedByJavaUnlessItsPythonPackageIsOnThePath() throws IOException {
+    void aJarIsStartedByJava() throws IOException {
         program("jdk/bin/java");
         program("path/parasift");
         Map<String, String> jar = Map.of(
@@ -51,9 +51,25 @@ class LauncherWordsTest {
                 "java.home",
                 root.resolve("jdk").toString());
         assertThat(words(jar, "")).containsExactly("./jdk/bin/java", "-jar", "./lib/parasift.jar");
+    }
 
-        program("lib/__main__.py");
-        assertThat(words(jar, "")).containsExactly("parasift");
+    @Test
+    void thePythonPackageIsStartedByItsScript() throws IOException {
+        program("venv/bin/parasift");
+        program("path/parasift"); // another installation
+
+        assertThat(words(Map.of("parasift.script", "venv/bin/parasift"), "")).containsExactly("./venv/bin/parasift");
+        assertThat(words(Map.of("parasift.script", "path/parasift"), "")).containsExactly("parasift");
+    }
+
+    @Test
+    void thePythonModuleIsStartedByItsOwnInterpreter() throws IOException {
+        Path system = program("path/python");
+        Files.createSymbolicLink(Files.createDirectory(root.resolve("venv")).resolve("python"), system);
+
+        assertThat(words(Map.of("parasift.python", "venv/python"), ""))
+                .containsExactly("./venv/python", "-m", "parasift");
+        assertThat(words(Map.of("parasift.python", "path/python"), "")).containsExactly("python", "-m", "parasift");
     }
 
     private Path program(String name) throws IOException {
