@@ -13,6 +13,7 @@ import org.parasift.train.Choice;
 import org.parasift.train.FineTuneRun;
 import org.parasift.train.TrainRun;
 import org.parasift.train.corpus.Corpus;
+import org.parasift.train.eval.Prediction;
 import org.parasift.train.finetune.FineTuner;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.report.LearningCurve;
@@ -41,14 +42,16 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
         List<Choice.Candidate> candidates = options.all(corpus, vectors);
         Optional<Choice> choice = candidates.size() > 1 ? Optional.of(choose(options, candidates)) : Optional.empty();
         TrainRun.Settings best = settings.with(choice.map(Choice::best).orElse(candidates.get(0)));
-        TrainRun.Result result = TrainRun.run(corpus, best, choice, progress);
+        TrainRun.Result result = TrainRun.run(
+                corpus, best, choice, new AfterChoice(progress, choice.isPresent() ? candidates.size() : 0));
         String summary = TrainingText.of(result, choice, TrainRun.onUnseenSites(corpus, best), settings.data(), toFile);
         return new FinishedRun(result, summary, learner(result, best), Optional.empty());
     }
 
     private Choice choose(CandidateOptions options, List<Choice.Candidate> candidates) {
         // Only the steps are passed on: the folds of rejected candidates must not reach the report.
-        TrainRun.Progress steps = (what, done, of) -> progress.step(what, done, of);
+        // The final run counts as one more candidate.
+        TrainRun.Progress steps = (what, done, of) -> progress.step(what, done, of + 1);
         return options.isDefault()
                 ? Choice.preferringFirst(corpus, settings, candidates, steps)
                 : Choice.of(corpus, settings, candidates, steps);
@@ -56,5 +59,18 @@ record CrossValidatedTraining(Corpus corpus, TrainRun.Settings settings, TrainRu
 
     private static LearningCurve.Learner learner(TrainRun.Result result, TrainRun.Settings settings) {
         return rows -> Fitter.fit(rows, result.model().recipe(), settings.trainer(), settings.seed());
+    }
+
+    /** Reports the final run as the last part of the work, after one part for each candidate that was tried. */
+    private record AfterChoice(TrainRun.Progress whole, int tried) implements TrainRun.Progress {
+        @Override
+        public void step(String what, int done, int of) {
+            whole.step(what, tried * of + done, (tried + 1) * of);
+        }
+
+        @Override
+        public void fold(Optional<Model> model, List<Prediction> predictions) {
+            whole.fold(model, predictions);
+        }
     }
 }
