@@ -19,6 +19,7 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
 
     @Override
     public Worker worker(FeatureExtractor extractor, Page page) {
+        boolean hasVectors = extractor.recipe().vectorTable().isPresent();
         return new Worker() {
             private final FeatureVector features = new FeatureVector();
 
@@ -40,7 +41,7 @@ public record LinearScorer(LinearWeights weights) implements Scorer {
 
             @Override
             public boolean reliesOnVectors(int paragraph) {
-                if (extractor.recipe().vectorTable().isEmpty()) {
+                if (!hasVectors) {
                     return false;
                 }
                 extractor.bags(page, paragraph, features);
