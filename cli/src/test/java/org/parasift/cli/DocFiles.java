@@ -166,12 +166,13 @@ final class DocFiles {
                         .replace("subject", "form")
                         .replace("geopolitics", "blocks")
                         .replace("recent", "whole"));
-        for (String name : List.of("text-news", "html/html-more", "topics/multi-pool")) {
+        for (String name : List.of("text-news", "topics/multi-pool")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
         for (String name : List.of("languages/text-multi", "html/dev-readability", "html/dev-trafilatura")) {
             xz(folder.resolve(name + ".jsonl.xz"), "");
         }
+        xz(folder.resolve("html/html-more.jsonl.xz"), DevelopmentFiles.pages());
         xz(folder.resolve("languages/sib200-train.jsonl.xz"), translations(random, "eng_Latn", "deu_Latn"));
         xz(folder.resolve("languages/ntrex-dev.jsonl.xz"), translations(random, "eng", "deu"));
         Files.copy(Run.PROJECT.resolve("docs/examples/tags.csv"), folder.resolve("reuters-train.csv"));

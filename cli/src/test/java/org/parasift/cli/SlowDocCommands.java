@@ -62,8 +62,8 @@ class SlowDocCommands {
                 .isZero();
         DocFiles.fill(copy());
         DocFiles.data(Files.createDirectory(copy().resolve("DIR")));
-        run("rm -r classified"); // Spark makes the folder
         BuiltInTrainingFiles.labels(copy().resolve("train/labels")); // the real labels name articles that DIR lacks
+        SiteFiles.write(copy().resolve("DIR"), copy().resolve("train/labels"));
     }
 
     static Stream<String> commands() throws IOException {
