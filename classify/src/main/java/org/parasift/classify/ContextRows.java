@@ -1,5 +1,6 @@
 package org.parasift.classify;
 
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.TreeScorer;
@@ -31,7 +32,8 @@ public final class ContextRows {
             throw new IllegalArgumentException("a second stage requires a tree-based news model");
         }
         this.pipeline = model.pipeline();
-        this.scorer = tree.worker(pipeline.extractor(), page);
+        // Without a second stage, the scorer computes every column.
+        this.scorer = new ContextScorer(tree.trees(), tree.smoothing(), Optional.empty(), pipeline.extractor(), page);
     }
 
     /**

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.columns;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.parasift.classify.internal.tree.UsedColumns;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 import org.parasift.features.text.Buffers;
@@ -50,6 +51,12 @@ public final class ContextColumns {
             .map(name -> "context:" + name)
             .toList();
 
+    private static final List<String> STORY_COLUMNS =
+            List.of("context:in-story", "context:in-story-before", "context:in-story-after", "context:not-in-story");
+    private static final List<String> SHAPE_COLUMNS =
+            List.of("context:same-shape", "context:same-shape-before", "context:same-shape-after");
+
+    private final UsedColumns used;
     private int size;
     private int outputs;
     private double[] scores = {};
@@ -69,6 +76,11 @@ public final class ContextColumns {
     private double proseShare;
     private int firstProse;
     private int lastProse;
+
+    /** Creates the columns. The values of unused ones are undefined. */
+    public ContextColumns(UsedColumns used) {
+        this.used = used;
+    }
 
     /**
      * Opens a text that an extractor has read. Each paragraph has {@code outputsEach} first-stage scores, starting with
@@ -96,8 +108,12 @@ public final class ContextColumns {
         mean = sum / size;
         share = ownShare();
         findProse();
-        page.compareWithStory(isProse, inStory, notInStory);
-        page.countLinesOfOneShape(sameShape);
+        if (used.includeAny(STORY_COLUMNS)) {
+            page.compareWithStory(isProse, inStory, notInStory);
+        }
+        if (used.includeAny(SHAPE_COLUMNS)) {
+            page.countLinesOfOneShape(sameShape);
+        }
     }
 
     private double greatest(int paragraph) {

@@ -1,17 +1,19 @@
 package org.parasift.classify.internal.columns;
 
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.columns.SentenceScorer.Scores;
+import org.parasift.classify.internal.text.Copies;
+import org.parasift.classify.internal.text.GuardedPattern;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineForm;
+import org.parasift.classify.internal.tree.UsedColumns;
 import org.parasift.features.FeatureExtractor;
-import org.parasift.text.Paragraph;
+import org.parasift.features.text.Chars;
 
 /**
  * Second-stage features for line forms, tables, comment sections, repeated blocks, error pages and the sentences within a paragraph.
@@ -31,23 +33,33 @@ public final class LayoutColumns {
 
     public static final List<String> NAMES = Stream.of(
                     Stream.of(LineForm.values()).map(LineForm::feature),
-                    named("line:", "table update comment-marker copies copies-before sentences best-sentence"),
-                    named("line:", "best-sentence-page best-sentence-notice best-sentence-chars worst-sentence"),
+                    named("line:", "table update comment-marker copies copies-before"),
+                    SentenceScores.NAMES.stream(),
                     named("context:", "error-page links-around numbers-around from-headline after-comment-marker"),
                     named("context:", "comment-markers comments-around page-before page-after"),
                     VoiceColumns.NAMES.stream())
             .flatMap(names -> names)
             .toList();
 
-    private static final Pattern COMMENT_MARKER = Pattern.compile(
+    private static final List<String> MARKER_COLUMNS =
+            List.of("line:comment-marker", "context:after-comment-marker", "context:comment-markers");
+    private static final List<String> COPY_COLUMNS = List.of("line:copies", "line:copies-before");
+    private static final List<String> NUMBER_COLUMN = List.of("context:numbers-around");
+    private static final List<String> TIMESTAMP_COLUMN = List.of("line:update");
+
+    private static final GuardedPattern COMMENT_MARKER = new GuardedPattern(
             "(?i)\\W*(?:(?:\\d+ |readers?'? |top |all |your )?"
                     + "(?:comments?|responses|replies|discussion)\\W*\\d*\\W*|\\d+ (?:thoughts|responses|comments|replies) (?:on|to) .*"
-                    + "|(?:join the|what (?:our )?readers) \\w+|(?:like\\W+|log in to |leave a )?reply(?:\\W+(?:share|report|like))*\\W*|(?:\\S+ ){1,3}(?:says|wrote):)");
+                    + "|(?:join the|what (?:our )?readers) \\w+|(?:like\\W+|log in to |leave a )?reply(?:\\W+(?:share|report|like))*\\W*|(?:\\S+ ){1,3}(?:says|wrote):)",
+            List.of("comment", "respons", "repl", "discussion", "thoughts", "join the", "readers ", "says:", "wrote:"));
     private static final Pattern TIMESTAMP = Pattern.compile("(?i)\\W?(?:[\\w ,(]{0,28}?\\d{1,2}[:.]\\d\\d"
             + "(?: ?[ap]\\.?m\\b\\.?)?(?: (?-i:[A-Z]{2,4})\\b| local time)?|(?:update|latest|breaking)[\\w ,(]{0,24}(?=\\)?:))"
             + "[\\])]?(?: ?[:.|–—-])? (?=(?-i:[\\p{Lu}\"“]).{10})");
     private static final Pattern ATTRIBUTION = Pattern.compile("\\b(?:said|says|according to)\\b");
     private static final Pattern NUMBER = Pattern.compile("[-+−]?[$€£]?\\d[\\d.,]*+ ?(?:%|\\p{L}{1,8})?");
+
+    /** A timestamp has a colon, or a period after a digit, in this many characters. */
+    private static final int TIMESTAMP_LENGTH = 40;
 
     private static final int SHORT_LINE = 50;
     private static final int LONGEST_CELL = 20;
@@ -68,12 +80,8 @@ public final class LayoutColumns {
     private final SentenceScores sentences;
     private final UnseparatedSentences unseparated;
     private final VoiceColumns voice = new VoiceColumns();
-    private final Map<String, int[]> copies = new HashMap<>();
-
-    /** Counts paragraphs by length, so that those with a unique length need no hashing. */
-    private final int[] lengths = new int[512];
-
-    private final Matcher commentMarker = COMMENT_MARKER.matcher("");
+    private final Copies<String> copies = new Copies<>();
+    private final UsedColumns used;
     private final Matcher timestamp = TIMESTAMP.matcher("");
     private final Matcher number = NUMBER.matcher("");
 
@@ -82,6 +90,9 @@ public final class LayoutColumns {
     private int size;
     private int headline;
     private boolean errorPage;
+    private boolean fillsTimestamps;
+    private boolean fillsSentences;
+    private boolean fillsVoice;
 
     private static final class Line {
         final float[] scores = new float[SCORES.size()];
@@ -94,17 +105,38 @@ public final class LayoutColumns {
         boolean isCommentMarker;
         boolean isNumber;
         int copiesBefore;
-        int[] copies = {};
         int afterCommentMarker;
-        String storySentence = "";
 
-        /** Whether {@link #storySentence} is final, even if it is empty. */
-        boolean searched;
+        /** The first line with the same text. */
+        Line original = this;
+
+        /** The number of lines that have this one as their original. */
+        int copies;
+
+        /** Whether the second stage has read the paragraph. Only then is it split into sentences. */
+        boolean filled;
+
+        /** The story sentence between sentence punctuation, or null if the sentences have not been scored. */
+        @Nullable
+        String punctuatedSentence;
+
+        /** The final story sentence, or null if it has not been searched for. */
+        @Nullable
+        String storySentence;
+
+        boolean isClearlyStory() {
+            return first <= CLEARLY_STORY;
+        }
     }
 
-    /** Creates the columns; {@code legacy} selects the sentence handling of stored models that predate {@link VoiceColumns}. */
-    public LayoutColumns(FeatureExtractor extractor, boolean legacy) {
+    /**
+     * Creates the columns. The values of unused ones are undefined.
+     *
+     * @param legacy selects the sentence handling of stored models that predate {@link VoiceColumns}
+     */
+    public LayoutColumns(FeatureExtractor extractor, boolean legacy, UsedColumns used) {
         this.legacy = legacy;
+        this.used = used;
         scoreColumns = SCORES.stream().mapToInt(extractor.columns()::indexOf).toArray();
         SentenceScorer scorer =
                 new SentenceScorer(extractor, scoreColumns[SPAM], scoreColumns[PAGE], scoreColumns[NOTICE]);
@@ -142,39 +174,21 @@ public final class LayoutColumns {
         }
     }
 
-    /** Analyzes the whole text once all paragraphs have been noted; {@code first} has {@code outputs} scores for each. */
+    /** Reads the text once all paragraphs have been noted; {@code first} has {@code outputs} scores for each. */
     public void open(double[] first, int outputs) {
         if (layout == null) {
             return;
         }
-        voice.open(size);
-        copies.clear();
-        Arrays.fill(lengths, 0);
-        for (Paragraph paragraph : layout.article().paragraphs()) {
-            lengths[paragraph.length() % lengths.length]++;
-        }
         headline = -1;
-        int distance = FAR;
         for (int p = 0; p < size; p++) {
             Line line = lines[p];
-            line.text = layout.article().text(p);
-            voice.add(line.text, line.scores[COMMENT], line.scores[NOTICE]);
+            line.text = layout.text(p);
             line.first = first[p * outputs];
-            line.storySentence = "";
-            line.searched = false;
+            line.filled = false;
+            line.punctuatedSentence = null;
+            line.storySentence = null;
             line.form = LineForm.at(p, layout.forms());
             headline = line.form == LineForm.HEADLINE ? p : headline;
-            line.isCommentMarker = line.text.length() <= SHORT_LINE
-                    && commentMarker.reset(line.text).matches();
-            line.isNumber = line.text.length() <= LONGEST_CELL
-                    && number.reset(line.text).matches();
-            // Short lines such as sub-headings recur legitimately.
-            line.copies = line.text.length() < SHORTEST_SENTENCE || lengths[line.text.length() % lengths.length] == 1
-                    ? new int[1]
-                    : copies.computeIfAbsent(line.text, text -> new int[1]);
-            line.copiesBefore = line.copies[0]++;
-            line.afterCommentMarker = distance;
-            distance = line.isCommentMarker ? 1 : Math.min(FAR, distance + 1);
         }
         errorPage = findErrorPage();
     }
@@ -210,6 +224,60 @@ public final class LayoutColumns {
         return errorPage;
     }
 
+    /** Runs the analyses of the open text that {@link #fill} requires. */
+    public void describe() {
+        fillsTimestamps = used.includeAny(TIMESTAMP_COLUMN);
+        fillsSentences = used.includeAny(SentenceScores.NAMES);
+        fillsVoice = used.includeAny(VoiceColumns.NAMES);
+        if (used.includeAny(MARKER_COLUMNS)) {
+            findCommentMarkers();
+        }
+        if (used.includeAny(NUMBER_COLUMN)) {
+            findNumbers();
+        }
+        if (used.includeAny(COPY_COLUMNS)) {
+            countCopies();
+        }
+        if (fillsVoice) {
+            voice.open(size, used);
+            for (int p = 0; p < size; p++) {
+                voice.add(lines[p].text, lines[p].scores[COMMENT], lines[p].scores[NOTICE]);
+            }
+        }
+    }
+
+    private void findCommentMarkers() {
+        int distance = FAR;
+        for (int p = 0; p < size; p++) {
+            Line line = lines[p];
+            line.isCommentMarker = line.text.length() <= SHORT_LINE && COMMENT_MARKER.matches(line.text);
+            line.afterCommentMarker = distance;
+            distance = line.isCommentMarker ? 1 : Math.min(FAR, distance + 1);
+        }
+    }
+
+    private void findNumbers() {
+        for (int p = 0; p < size; p++) {
+            String text = lines[p].text;
+            lines[p].isNumber = text.length() <= LONGEST_CELL
+                    && !text.isEmpty()
+                    && !Chars.isLetter(text.charAt(0))
+                    && number.reset(text).matches();
+        }
+    }
+
+    private void countCopies() {
+        copies.clear();
+        for (int p = 0; p < size; p++) {
+            Line line = lines[p];
+            int copy = copies.add(line.text);
+            line.copies = 0;
+            // Short lines such as sub-headings recur legitimately.
+            line.original = copy < 0 || line.text.length() < SHORTEST_SENTENCE ? line : lines[copy].original;
+            line.copiesBefore = line.original.copies++;
+        }
+    }
+
     /** Writes a paragraph's values, in the order of {@link #NAMES}. */
     public void fill(int p, float[] into, int from) {
         Arrays.fill(into, from, from + NAMES.size(), 0);
@@ -217,26 +285,23 @@ public final class LayoutColumns {
             return;
         }
         Line line = lines[p];
+        line.filled = true;
         if (line.form != null) {
             into[from + line.form.ordinal()] = 1;
         }
-        int textStart = line.first > CLEARLY_STORY && timestamp.reset(line.text).lookingAt() ? timestamp.end() : 0;
+        int textStart = fillsTimestamps || fillsSentences ? textStart(line) : 0;
         int at = from + FORMS;
         into[at++] = layout.isTable(p) ? 1 : 0;
         into[at++] = textStart > 0 ? 1 : 0;
         into[at++] = line.isCommentMarker ? 1 : 0;
-        into[at++] = line.copies[0];
+        into[at++] = line.original.copies;
         into[at++] = line.copiesBefore;
-        sentences.open(line.text, textStart, line.first > CLEARLY_STORY, into);
-        at = sentences.fill(into, at);
-        if (legacy) {
-            line.storySentence = sentences.legacyStorySentence();
-            line.searched = true;
-        } else {
-            // Corrections and link text paraphrase the story without being part of it.
-            line.searched = line.form == LineForm.NOTE || line.form == LineForm.LINKS;
-            line.storySentence = line.searched ? "" : sentences.storySentence();
+        if (fillsSentences) {
+            line.punctuatedSentence = scoreSentences(line, textStart);
+            sentences.fill(into, at);
         }
+        at += SentenceScores.NAMES.size();
+
         int links = 0;
         int numbers = 0;
         int markers = 0;
@@ -261,7 +326,34 @@ public final class LayoutColumns {
         into[at++] = prose == 0 ? -NONE : comments / prose;
         into[at++] = p == 0 ? NONE : lines[p - 1].scores[PAGE];
         into[at++] = p + 1 == size ? NONE : lines[p + 1].scores[PAGE];
-        voice.fill(p, into, at);
+        if (fillsVoice) {
+            voice.fill(p, into, at);
+        }
+    }
+
+    /** Returns the offset after the timestamp of a live update, or 0. */
+    private int textStart(Line line) {
+        boolean found = !line.isClearlyStory()
+                && mayHaveTimestamp(line.text)
+                && timestamp.reset(line.text).lookingAt();
+        return found ? timestamp.end() : 0;
+    }
+
+    private static boolean mayHaveTimestamp(String text) {
+        for (int i = 1; i < Math.min(text.length(), TIMESTAMP_LENGTH); i++) {
+            char c = text.charAt(i);
+            if (c == ':' || (c == '.' && Chars.isDigit(text.charAt(i - 1)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Opens a paragraph in {@link #sentences}, and returns its story sentence or an empty string. */
+    private String scoreSentences(Line line, int textStart) {
+        Scores whole = new Scores(line.scores[SPAM], line.scores[PAGE], line.scores[NOTICE]);
+        sentences.open(line.text, textStart, !line.isClearlyStory(), whole);
+        return legacy ? sentences.legacyStorySentence() : sentences.storySentence();
     }
 
     /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
@@ -270,10 +362,19 @@ public final class LayoutColumns {
             return "";
         }
         Line line = lines[p];
-        if (line.storySentence.isEmpty() && !line.searched) {
-            line.searched = true;
-            line.storySentence = unseparated.find(line.text);
+        if (line.storySentence == null) {
+            line.storySentence = line.filled ? findStorySentence(line) : unseparated.find(line.text);
         }
         return line.storySentence;
+    }
+
+    private String findStorySentence(Line line) {
+        // Corrections and link text paraphrase the story without being part of it.
+        if (!legacy && (line.form == LineForm.NOTE || line.form == LineForm.LINKS)) {
+            return "";
+        }
+        String sentence =
+                line.punctuatedSentence == null ? scoreSentences(line, textStart(line)) : line.punctuatedSentence;
+        return legacy || !sentence.isEmpty() ? sentence : unseparated.find(line.text);
     }
 }

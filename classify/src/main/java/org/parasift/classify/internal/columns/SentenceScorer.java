@@ -48,11 +48,6 @@ final class SentenceScorer {
     Scores score(String text) {
         sentence.open(text, extractor.tokenizer());
         extractor.fillTextScores(sentence, 0, row);
-        return read(row);
-    }
-
-    /** Reads the scores from a row that starts with the first-stage columns. */
-    Scores read(float[] values) {
-        return new Scores(values[spamColumn], values[pageColumn], values[noticeColumn]);
+        return new Scores(row[spamColumn], row[pageColumn], row[noticeColumn]);
     }
 }

@@ -1,10 +1,20 @@
 package org.parasift.classify.internal.columns;
 
+import java.util.List;
 import org.parasift.classify.internal.columns.SentenceScorer.Scores;
 import org.parasift.classify.internal.text.SentenceEnds;
 
 /** Scores each sentence of a paragraph, so that attached boilerplate does not hide a story sentence. Not thread-safe. */
 final class SentenceScores {
+    /** The names of the columns that {@link #fill} writes. */
+    static final List<String> NAMES = List.of(
+            "line:sentences",
+            "line:best-sentence",
+            "line:best-sentence-page",
+            "line:best-sentence-notice",
+            "line:best-sentence-chars",
+            "line:worst-sentence");
+
     /** The placeholder for the score of a missing sentence or neighbour. */
     static final float NONE = 12;
 
@@ -33,9 +43,9 @@ final class SentenceScores {
 
     /**
      * Scores a paragraph's sentences, or all of it as one unless {@code split}. The text starts at {@code textStart},
-     * after any timestamp, and {@code row} starts with the paragraph's first-stage values.
+     * after any timestamp, and {@code whole} has the scores of the whole paragraph.
      */
-    void open(String paragraph, int textStart, boolean split, float[] row) {
+    void open(String paragraph, int textStart, boolean split, Scores whole) {
         text = paragraph;
         start = textStart;
         count = 0;
@@ -47,7 +57,7 @@ final class SentenceScores {
         int from = start;
         while (from < text.length() && count < MAX_SENTENCES) {
             int end = split ? SentenceEnds.next(text, from) : text.length();
-            Scores scores = end - from < text.length() ? scorer.score(text.substring(from, end)) : scorer.read(row);
+            Scores scores = end - from < text.length() ? scorer.score(text.substring(from, end)) : whole;
             if (count++ == 0) {
                 first = scores;
                 firstLength = end - from;
@@ -65,16 +75,15 @@ final class SentenceScores {
         }
     }
 
-    /** Writes the sentence count, the best sentence's scores and length, and the highest spam score; returns the next position. */
-    int fill(float[] into, int from) {
+    /** Writes the sentence count, the best sentence's scores and length, and the highest spam score. */
+    void fill(float[] into, int from) {
         int at = from;
         into[at++] = count;
         into[at++] = best.spam();
         into[at++] = best.page();
         into[at++] = best.notice();
         into[at++] = bestEnd - bestStart;
-        into[at++] = highestSpam;
-        return at;
+        into[at] = highestSpam;
     }
 
     /** Returns the most story-like sentence if the paragraph also has boilerplate wording, or an empty string. */

@@ -19,8 +19,13 @@ final class UnseparatedSentences {
             Set.of("a an the of in on at to for from by with and or as is was about our that its his her their"
                     .split(" ", -1));
 
-    private static final Pattern FINITE_VERB = Pattern.compile(
-            " (?:[a-z]{2,30}ed|said|says|told|is|are|was|were|has|have|had|will|would|could|did|met|took|left|began|held|sent|made) ");
+    /** Finite verbs other than the regular past tense. */
+    private static final Set<String> VERBS =
+            Set.of("said says told is are was were has have had will would could did met took left began held sent made"
+                    .split(" ", -1));
+
+    private static final int SHORTEST_PAST_TENSE = 4;
+    private static final int LONGEST_PAST_TENSE = 32;
 
     /** Marks text that is more probably a teaser or a label than a sentence that lost its period. */
     private static final Pattern LABELLED = Pattern.compile("[:?]|[A-Z] [A-Z]{4}");
@@ -38,9 +43,7 @@ final class UnseparatedSentences {
      */
     String find(String text) {
         String best = "";
-        if (text.length() < SHORTEST
-                || !(SentenceEnds.isTerminated(text, text.length())
-                        || FINITE_VERB.matcher(text).find())) {
+        if (text.length() < SHORTEST || !(SentenceEnds.isTerminated(text, text.length()) || hasFiniteVerb(text))) {
             return best;
         }
         int firstEnd = SentenceEnds.next(text, 0);
@@ -51,8 +54,11 @@ final class UnseparatedSentences {
                 String before = text.substring(0, cut).strip();
                 String after = text.substring(cut, SentenceEnds.next(text, cut));
                 boolean isFirst = firstEnd > cut;
-                float forward = contrast(after, true, before);
-                float backward = isFirst && !LABELLED.matcher(before).find() ? contrast(before + ".", false, after) : 0;
+                float forward = contrast(after, before);
+                boolean mayLackPeriod = isFirst
+                        && hasFiniteVerb(before)
+                        && !LABELLED.matcher(before).find();
+                float backward = mayLackPeriod ? contrast(before + ".", after) : 0;
                 if (Math.max(forward, backward) > widest) {
                     widest = Math.max(forward, backward);
                     best = forward >= backward ? after : before + ".";
@@ -62,12 +68,8 @@ final class UnseparatedSentences {
         return best;
     }
 
-    /**
-     * Returns how much more the attached text resembles boilerplate than the candidate does; 0 unless both are clear.
-     *
-     * @param complete false if the candidate's period was added
-     */
-    private float contrast(String candidate, boolean complete, String attached) {
+    /** Returns how much more the attached text resembles boilerplate than the candidate does; 0 unless both are clear. */
+    private float contrast(String candidate, String attached) {
         if (candidate.length() < SHORTEST
                 || !SentenceEnds.isTerminated(candidate, candidate.length())
                 || candidate.endsWith("?")) {
@@ -75,14 +77,36 @@ final class UnseparatedSentences {
         }
         Scores story = scorer.score(candidate);
         // Without a known verb, the candidate may be the end of a prompt or a headline.
-        boolean isSentence = FINITE_VERB.matcher(candidate).find() || (complete && story.isClearlyStory());
-        if (!isSentence || !story.isPossiblyStory()) {
+        if (!story.isPossiblyStory() || !(story.isClearlyStory() || hasFiniteVerb(candidate))) {
             return 0;
         }
         Scores other = scorer.score(attached);
         return other.boilerplate() > SentenceScorer.PROMPT && other.notice() > 1
                 ? other.boilerplate() - story.boilerplate()
                 : 0;
+    }
+
+    /** Tests for a known verb or a regular past tense, in small letters between two spaces. */
+    private static boolean hasFiniteVerb(String text) {
+        int start = -1; // of a run of small letters that follows a space
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == ' ') {
+                if (start >= 0 && isFiniteVerb(text.substring(start, i))) {
+                    return true;
+                }
+                start = i + 1;
+            } else if (c < 'a' || c > 'z') {
+                start = -1;
+            }
+        }
+        return false;
+    }
+
+    private static boolean isFiniteVerb(String word) {
+        return word.endsWith("ed")
+                ? word.length() >= SHORTEST_PAST_TENSE && word.length() <= LONGEST_PAST_TENSE
+                : VERBS.contains(word);
     }
 
     private static boolean mayStartSentence(String text, int at) {

@@ -1,8 +1,6 @@
 package org.parasift.classify.internal.pass;
 
 import java.nio.CharBuffer;
-import java.util.HashMap;
-import java.util.Map;
 import org.parasift.classify.Basis;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.OutputLayer;
@@ -14,7 +12,9 @@ import org.parasift.classify.internal.segment.Segment;
 import org.parasift.classify.internal.segment.SegmentPrediction;
 import org.parasift.classify.internal.segment.SegmentScores;
 import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.features.text.Buffers;
 
 /**
  * Drops exact copies of earlier paragraphs, in any language. A short sentence that returns later may be a refrain, and a
@@ -34,6 +34,10 @@ public final class RepeatPass implements Pass {
     private final boolean cleansOtherLanguages;
     private final SegmentScores scores;
     private final SegmentPrediction candidate;
+    private final Copies<CharBuffer> copies = new Copies<>();
+
+    /** For each segment, the first one with the same text. */
+    private int[] originals = {};
 
     /** Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole. */
     public RepeatPass(TextModelScorer textScorer, boolean cleansOtherLanguages) {
@@ -51,11 +55,15 @@ public final class RepeatPass implements Pass {
         if (table.isGarbled() || (table.isOtherLanguage() && !cleansOtherLanguages)) {
             return;
         }
-        Map<CharBuffer, Segment> originals = new HashMap<>();
+        copies.clear();
+        originals = Buffers.fit(originals, table.size());
+        for (int i = 0; i < table.size(); i++) {
+            int copy = copies.add(chars(table.get(i)));
+            originals[i] = copy < 0 ? i : originals[copy];
+        }
         int next = 0;
         while (next < table.size()) {
-            Segment original = originals.putIfAbsent(chars(table.get(next)), table.get(next));
-            next += original == null ? 1 : readCopy(original.index, next, table);
+            next += originals[next] == next ? 1 : readCopy(originals[next], next, table);
         }
     }
 
@@ -65,7 +73,7 @@ public final class RepeatPass implements Pass {
         int length = 0;
         while (original + count < copy
                 && copy + count < table.size()
-                && chars(table.get(original + count)).equals(chars(table.get(copy + count)))) {
+                && originals[original + count] == originals[copy + count]) {
             Segment segment = table.get(copy + count++);
             length += Letters.weightedLength(text.page().chars(), segment.start, segment.end);
         }

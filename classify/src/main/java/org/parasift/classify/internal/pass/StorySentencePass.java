@@ -59,7 +59,7 @@ public final class StorySentencePass implements Pass {
         List<String> texts = new ArrayList<>();
         for (int i = 0; i < table.size(); i++) {
             String sentence = storySentence(table.get(i));
-            texts.add(sentence.isEmpty() ? layout.article().text(i) : sentence);
+            texts.add(sentence.isEmpty() ? layout.text(i) : sentence);
         }
         reduced.text().open(layout.article(), layout.with(texts));
         reduced.start(table.settings().site());

@@ -15,6 +15,7 @@ import org.parasift.classify.internal.text.PlaceColumns;
 import org.parasift.classify.internal.tree.BitSlicedTrees;
 import org.parasift.classify.internal.tree.Contributions;
 import org.parasift.classify.internal.tree.Ensemble;
+import org.parasift.classify.internal.tree.UsedColumns;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 import org.parasift.features.text.Buffers;
@@ -44,9 +45,9 @@ public final class ContextScorer implements Scorer.Worker {
     private final boolean readsPlaces;
     private final int columns;
     private final int outputs;
-    private final ContextColumns context = new ContextColumns();
+    private final ContextColumns context;
     private final @Nullable LayoutColumns layout;
-    private final PlaceColumns place = new PlaceColumns();
+    private final PlaceColumns place;
     private final int width;
     private final Ensemble.Scratch firstScratch;
     private final Ensemble.Scratch secondScratch;
@@ -85,7 +86,10 @@ public final class ContextScorer implements Scorer.Worker {
         this.columns = trees.columns().size();
         this.outputs = trees.outputs();
         boolean legacy = second.isPresent() && !second.get().columns().containsAll(VoiceColumns.NAMES);
-        this.layout = LayoutColumns.applyTo(trees.columns()) ? new LayoutColumns(extractor, legacy) : null;
+        UsedColumns used = second.map(UsedColumns::of).orElse(UsedColumns.ALL);
+        this.context = new ContextColumns(used);
+        this.layout = LayoutColumns.applyTo(trees.columns()) ? new LayoutColumns(extractor, legacy, used) : null;
+        this.place = new PlaceColumns(used);
         this.width = names(trees.columns()).size();
         this.firstScratch = new Ensemble.Scratch(columns, outputs);
         this.secondScratch = new Ensemble.Scratch(width, MAX_OUTPUTS);
@@ -198,13 +202,19 @@ public final class ContextScorer implements Scorer.Worker {
         rescored = true;
     }
 
-    /** Returns a paragraph's second-stage row, valid until the next batch. */
+    /**
+     * Returns a paragraph's second-stage row, valid until the next batch. If the scorer has a second stage, only the
+     * columns that it splits on are certain to be computed.
+     */
     public float[] row(int paragraph) {
         if (!described) {
             context.open(page, first, outputs);
-            place.open(paragraphs);
-            for (int p = 0; layout != null && p < paragraphs; p++) {
-                place.add(layout.text(p), first[p * outputs]);
+            if (layout != null) {
+                layout.describe();
+                place.open(paragraphs);
+                for (int p = 0; p < paragraphs; p++) {
+                    place.add(layout.text(p), first[p * outputs]);
+                }
             }
             described = true;
         }

@@ -12,6 +12,7 @@ import org.parasift.token.Tokenizer;
 /** An article as a news model reads it: without Markdown syntax, and with broken lines joined into paragraphs. */
 public final class Layout {
     private final Article article;
+    private final String[] texts;
     private final Map<Integer, LineForm> forms;
     private final int[] paragraphOf;
     private final int[] lineCounts;
@@ -40,12 +41,14 @@ public final class Layout {
         }
         Article marked = count == paragraphOf.length ? lines : join(lines, groups);
         article = count == paragraphOf.length ? plain : MarkdownText.plain(marked);
-        forms = LineForms.of(marked, article, article == source);
+        texts = count == paragraphOf.length ? groups.lines : TextLines.texts(article);
+        forms = LineForms.of(marked, texts, article == source);
     }
 
     /** Describes an article without tables whose lines are already joined, given the paragraph of each line. */
     public Layout(Article article, List<Integer> paragraphs, Map<Integer, LineForm> forms) {
         this.article = article;
+        this.texts = TextLines.texts(article);
         this.forms = forms;
         paragraphOf = paragraphs.stream().mapToInt(Integer::intValue).toArray();
         lineCounts = new int[paragraphOf.length];
@@ -103,8 +106,9 @@ public final class Layout {
         return new Article(id, all.toString(), paragraphs);
     }
 
-    private Layout(Layout other, Article article) {
+    private Layout(Layout other, Article article, String[] texts) {
         this.article = article;
+        this.texts = texts;
         this.forms = other.forms;
         this.paragraphOf = other.paragraphOf;
         this.lineCounts = other.lineCounts;
@@ -113,17 +117,19 @@ public final class Layout {
 
     /** Returns the same layout with other text for each paragraph. */
     public Layout with(List<String> texts) {
-        return new Layout(
-                this,
-                article(
-                        article.id(),
-                        texts,
-                        article.paragraphs().stream().map(Paragraph::block).toList()));
+        List<Integer> blocks =
+                article.paragraphs().stream().map(Paragraph::block).toList();
+        return new Layout(this, article(article.id(), texts, blocks), texts.toArray(String[]::new));
     }
 
     /** Returns the article to score. */
     public Article article() {
         return article;
+    }
+
+    /** Returns the text of one of its paragraphs, without copying it. */
+    public String text(int paragraph) {
+        return texts[paragraph];
     }
 
     /** Returns the forms of its paragraphs, by index. */

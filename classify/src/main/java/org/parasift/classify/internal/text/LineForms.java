@@ -63,24 +63,22 @@ public final class LineForms {
 
     private final Map<Integer, LineForm> forms = new HashMap<>();
 
-    private LineForms(Article article, boolean normalized) {
-        lines = new String[article.paragraphs().size()];
-        for (int p = 0; p < lines.length; p++) {
-            lines[p] = article.text(p);
-            if (!normalized) {
-                char[] chars = lines[p].toCharArray();
-                lines[p] = new String(chars, 0, Tokenizer.normalize(chars, 0, chars.length));
-            }
+    private LineForms(String[] texts, boolean normalized) {
+        lines = texts.clone();
+        for (int p = 0; !normalized && p < lines.length; p++) {
+            char[] chars = lines[p].toCharArray();
+            int length = Tokenizer.normalize(chars, 0, chars.length);
+            lines[p] = new String(chars, 0, length);
         }
     }
 
     /** Returns the forms of an article's paragraphs, by index; {@code plain} is the article without Markdown syntax. */
     public static Map<Integer, LineForm> of(Article article, Article plain) {
-        return of(article, plain, false);
+        return of(article, TextLines.texts(plain), false);
     }
 
-    /** Does the same, and skips normalization if {@code plain} is known not to need it. */
-    static Map<Integer, LineForm> of(Article article, Article plain, boolean normalized) {
+    /** Does the same for the plain text of each paragraph, and skips normalization if it is known not to need it. */
+    static Map<Integer, LineForm> of(Article article, String[] plain, boolean normalized) {
         LineForms found = new LineForms(plain, normalized);
         found.addLines();
         String text = article.text();
@@ -154,11 +152,11 @@ public final class LineForms {
         boolean isExport = false;
         for (int p = 0; p < lines.length; p++) {
             int colon = lines[p].indexOf(':');
-            if (colon > 0 && colon <= LONGEST_FIELD) {
+            if (colon > 0
+                    && colon <= LONGEST_FIELD
+                    && FIELDS.contains(lines[p].substring(0, colon).toLowerCase(Locale.ROOT))) {
+                fields.add(p);
                 isExport |= EXPORT.matcher(lines[p]).matches();
-                if (FIELDS.contains(lines[p].substring(0, colon).toLowerCase(Locale.ROOT))) {
-                    fields.add(p);
-                }
             }
         }
         if (isExport) {

@@ -29,13 +29,15 @@ final class LineGroups {
     /** For each underlined heading its Markdown level, -1 for the underline, otherwise 0. */
     final int[] heading;
 
+    /** The text of each line, without Markdown syntax. */
+    final String[] lines;
+
     private final Article plain;
-    private final String[] lines;
 
     /** Groups the lines of an article, which is given with and without its Markdown syntax. */
     LineGroups(Article marked, Article plain, LineJoiner joiner) {
         this.plain = plain;
-        lines = plain.paragraphs().stream().map(plain::text).toArray(String[]::new);
+        lines = TextLines.texts(plain);
         first = IntStream.range(0, lines.length).toArray();
         isRow = new boolean[lines.length];
         heading = new int[lines.length];

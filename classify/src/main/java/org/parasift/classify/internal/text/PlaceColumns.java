@@ -1,12 +1,8 @@
 package org.parasift.classify.internal.text;
 
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import org.parasift.classify.internal.tree.UsedColumns;
 
 /**
  * Second-stage features for what introduces a paragraph: a question, a heading, a note mark or the author of a post.
@@ -27,6 +23,10 @@ public final class PlaceColumns {
             "context:from-own-section",
             "context:from-handle");
 
+    private static final List<String> NOTE_COLUMN = List.of("line:note-mark");
+    private static final List<String> COPY_COLUMNS = List.of("line:copy-distance", "line:copy-in-new-place");
+    private static final List<String> SECTION_COLUMN = List.of("context:from-own-section");
+
     private static final int SENTENCE = 0;
     private static final int OPEN = 1;
     private static final int HEADING = 2;
@@ -37,31 +37,40 @@ public final class PlaceColumns {
     private static final int FAR = 30;
 
     /** Headings under which a text continues with items of its own, rather than with links to other stories. */
-    private static final Pattern OWN_SECTION = Pattern.compile(
+    private static final GuardedPattern OWN_SECTION = new GuardedPattern(
             "(?i)\\b(?:(?:end ?|foot)?notes|references|briefs?|briefly|elsewhere|meanwhile|round-?ups?|digest|radar"
-                    + "|other (?:news|developments|headlines)|what else|around the|also (?:today|this|in the)|quick)\\b");
+                    + "|other (?:news|developments|headlines)|what else|around the|also (?:today|this|in the)|quick)\\b",
+            List.of("notes references brief else meanwhile round digest radar other also quick".split(" ", -1)));
 
-    private static final Pattern NOTE_MARK = Pattern.compile("[\\[(]?\\^?(\\d{1,3})[\\]).:]{0,2} (?=\\S)");
-    private static final Pattern REFERENCE =
-            Pattern.compile("(?:\\[\\^?|\\D[.,;”\"] ?\\(?)(\\d{1,3})(?:[\\])]|$| \\p{Lu})");
-
-    private final Map<String, Integer> seen = new HashMap<>();
-    private final BitSet referenced = new BitSet();
-    private final Matcher noteMark = NOTE_MARK.matcher("");
-
+    private final UsedColumns used;
+    private final Copies<String> copies = new Copies<>();
+    private final NoteMarks noteMarks = new NoteMarks();
     private String[] texts = {};
     private float[] values = {};
     private int size;
 
-    /** The paragraphs before this one have been searched for references to notes. */
-    private int searched;
+    private boolean findsNotes;
+    private boolean findsCopies;
+    private boolean findsSections;
+
+    /** Creates all columns. */
+    public PlaceColumns() {
+        this(UsedColumns.ALL);
+    }
+
+    /** Creates the columns. The values of unused ones are undefined. */
+    public PlaceColumns(UsedColumns used) {
+        this.used = used;
+    }
 
     /** Starts a text. Its paragraphs must be added in order. */
     public void open(int paragraphs) {
         size = 0;
-        searched = 0;
-        seen.clear();
-        referenced.clear();
+        findsNotes = used.includeAny(NOTE_COLUMN);
+        findsCopies = used.includeAny(COPY_COLUMNS);
+        findsSections = used.includeAny(SECTION_COLUMN);
+        copies.clear();
+        noteMarks.clear();
         if (texts.length < paragraphs) {
             texts = new String[paragraphs];
             values = new float[paragraphs * NAMES.size()];
@@ -76,11 +85,10 @@ public final class PlaceColumns {
         int before = at - NAMES.size();
         int ending = ending(text);
         values[at] = ending;
-        values[at + 1] = noteMark(p);
-        Integer copy = seen.put(text, p);
-        values[at + 2] = copy == null ? 0 : Math.min(FAR, p - copy);
+        int copy = findsCopies ? copies.add(text) : -1;
+        values[at + 2] = copy < 0 ? 0 : Math.min(FAR, p - copy);
         values[at + 3] = 0;
-        if (copy != null && copy > 0 && isNewPlace(texts[copy - 1], texts[p - 1])) {
+        if (copy > 0 && isNewPlace(texts[copy - 1], texts[p - 1])) {
             values[at + 3] = 1;
             values[copy * NAMES.size() + 3] = 1;
         }
@@ -101,7 +109,7 @@ public final class PlaceColumns {
             values[at + 6] = 0;
             values[at + 7] = (float) score;
             values[at + 8] = 0;
-            values[at + 9] = opensOwnSection(text) ? 0 : values[at + 9];
+            values[at + 9] = findsSections && opensOwnSection(text) ? 0 : values[at + 9];
         }
         values[at + 10] = hasHandle(text) ? 0 : values[at + 10];
     }
@@ -109,6 +117,7 @@ public final class PlaceColumns {
     /** Writes a paragraph's values, in the order of {@link #NAMES}. */
     public void fill(int paragraph, float[] into, int from) {
         System.arraycopy(values, paragraph * NAMES.size(), into, from, NAMES.size());
+        into[from + 1] = findsNotes ? noteMarks.classify(texts, paragraph) : 0;
     }
 
     /** Returns whether the lines before two copies of a paragraph are different questions or different headings. */
@@ -119,7 +128,7 @@ public final class PlaceColumns {
 
     /** Returns whether a line is a heading such as "Endnotes" or "In other news". */
     public static boolean opensOwnSection(String line) {
-        return line.length() <= MAX_HEADING && OWN_SECTION.matcher(line).find();
+        return line.length() <= MAX_HEADING && OWN_SECTION.isFoundIn(line);
     }
 
     /** Returns whether a line names an account such as {@code @example}, as opposed to a mail address. */
@@ -146,20 +155,5 @@ public final class PlaceColumns {
             case ':', '：' -> COLON;
             default -> line.length() <= MAX_HEADING ? HEADING : OPEN;
         };
-    }
-
-    /** Returns 2 if a paragraph starts with a number that earlier text refers to, 1 for another number, or 0. */
-    private int noteMark(int p) {
-        char first = texts[p].isEmpty() ? ' ' : texts[p].charAt(0);
-        if ((first > '9' && first != '[') || !noteMark.reset(texts[p]).lookingAt()) {
-            return 0;
-        }
-        for (; searched < p; searched++) {
-            Matcher reference = REFERENCE.matcher(texts[searched]);
-            while (reference.find()) {
-                referenced.set(Integer.parseInt(reference.group(1)));
-            }
-        }
-        return referenced.get(Integer.parseInt(noteMark.group(1))) ? 2 : 1;
     }
 }

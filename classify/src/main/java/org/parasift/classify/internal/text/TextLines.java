@@ -34,6 +34,15 @@ public final class TextLines {
         this.isFixed = isFixed;
     }
 
+    /** Returns the text of each paragraph of an article. */
+    static String[] texts(Article article) {
+        String[] texts = new String[article.paragraphs().size()];
+        for (int p = 0; p < texts.length; p++) {
+            texts[p] = article.text(p);
+        }
+        return texts;
+    }
+
     /** Returns the whole article without Markdown syntax. */
     public Article article() {
         return plain;

@@ -11,12 +11,13 @@ import org.parasift.classify.Model;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Trees;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.tree.UsedColumns;
 
 class VoiceColumnsTest {
     private final VoiceColumns voice = new VoiceColumns();
 
     private float value(String column, int paragraph, String... texts) {
-        voice.open(texts.length);
+        voice.open(texts.length, UsedColumns.ALL);
         for (String text : texts) {
             voice.add(text, 0, 0);
         }
