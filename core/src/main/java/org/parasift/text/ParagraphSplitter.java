@@ -1,6 +1,7 @@
 package org.parasift.text;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -18,6 +19,8 @@ import java.util.List;
  * }</pre>
  */
 public final class ParagraphSplitter {
+    private static final String LINE_ENDS = "\n\r\u000B\f\u0085\u2028\u2029";
+
     private ParagraphSplitter() {}
 
     /**
@@ -34,11 +37,10 @@ public final class ParagraphSplitter {
         int usual = 0;
         int rare = 0;
         int length = text.length();
+        int[] next = new int[LINE_ENDS.length()];
+        Arrays.fill(next, -1);
         for (int line = 0; line < length; ) {
-            int lineEnd = line;
-            while (lineEnd < length && !isLineEnd(text.charAt(lineEnd))) {
-                lineEnd++;
-            }
+            int lineEnd = lineEnd(text, line, next);
             int start = WhiteSpace.skip(text, line, lineEnd);
             if (start < lineEnd) {
                 boolean blankBefore = usual > 1 || (usual == 0 && rare > 1);
@@ -57,6 +59,22 @@ public final class ParagraphSplitter {
             }
         }
         return new Article(id, text, paragraphs);
+    }
+
+    /**
+     * Returns the end of the line that starts at an offset. {@code next} remembers the next occurrence of each of the
+     * {@link #LINE_ENDS}. Seven vectorized searches are faster than one loop over the characters.
+     */
+    private static int lineEnd(String text, int start, int[] next) {
+        int end = text.length();
+        for (int i = 0; i < next.length; i++) {
+            if (next[i] < start) {
+                int found = text.indexOf(LINE_ENDS.charAt(i), start);
+                next[i] = found < 0 ? text.length() : found;
+            }
+            end = Math.min(end, next[i]);
+        }
+        return end;
     }
 
     /**

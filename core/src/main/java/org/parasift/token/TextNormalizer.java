@@ -98,8 +98,13 @@ final class TextNormalizer {
     }
 
     /** Returns the offset of the first character that may be removed or composed, or {@code end}. */
+    @SuppressWarnings("ShortCircuitBoolean") // one branch instead of four
     static int firstMark(char[] chars, int start, int end) {
         int i = start;
+        // Four characters share one branch: 1.0% of the profile of cleaning news articles, against 1.5%.
+        while (i < end - 3 && !(MARK[chars[i]] | MARK[chars[i + 1]] | MARK[chars[i + 2]] | MARK[chars[i + 3]])) {
+            i += 4;
+        }
         while (i < end && !MARK[chars[i]]) {
             i++;
         }
