@@ -25,18 +25,9 @@ public final class NearestParagraphs {
 
     void add(int p, float cosine) {
         count[p]++;
-        if (cosine > third[p]) {
-            if (cosine > first[p]) {
-                third[p] = second[p];
-                second[p] = first[p];
-                first[p] = cosine;
-            } else if (cosine > second[p]) {
-                third[p] = second[p];
-                second[p] = cosine;
-            } else {
-                third[p] = cosine;
-            }
-        }
+        third[p] = Math.max(third[p], Math.min(second[p], cosine));
+        second[p] = Math.max(second[p], Math.min(first[p], cosine));
+        first[p] = Math.max(first[p], cosine);
     }
 
     /** Returns the highest cosine of a paragraph. */

@@ -24,11 +24,17 @@ public final class SemanticCohesion {
     /** The default cosine when there is no previous or next paragraph. */
     private static final float NO_NEIGHBOUR = -0.1f;
 
-    private final WordVectors wordVectors = new WordVectors();
     /** Covers the longest passage and the search distance on both sides. */
     private final DotProducts products = new DotProducts(2 * REACH + OutlierPassages.LONGEST - 1);
 
     private final NearestParagraphs nearest = new NearestParagraphs();
+    /** The table rows of one paragraph's words. */
+    private int[] rows = new int[64];
+
+    /** Keeps the JIT compiler from removing the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private float prefetched;
+
     private int dimensions;
     /** One array per paragraph, which allows the JIT compiler to vectorize the additions. */
     private float[][] vectors = new float[0][];
@@ -55,11 +61,11 @@ public final class SemanticCohesion {
     public void find(ContentWords content, int count, WordTable table) {
         paragraphs = count;
         reserve(table.dimensions());
-        wordVectors.read(content, table);
+        prefetch(content, table);
         Arrays.fill(total, 0);
         proseCount = 0;
         for (int p = 0; p < paragraphs; p++) {
-            wordVectors.sum(content, p, vectors[p]);
+            sumWords(content, p, table);
             if (content.isProse(p)) {
                 prose[proseCount++] = p;
                 DotProducts.add(vectors[p], total);
@@ -173,6 +179,30 @@ public final class SemanticCohesion {
 
     DotProducts products() {
         return products;
+    }
+
+    /** Reads both ends of every word's vector, so that the cache misses overlap. */
+    private void prefetch(ContentWords content, WordTable table) {
+        float sum = 0;
+        for (int word = 0; word < content.size() && dimensions > 0; word++) {
+            int row = content.row(word);
+            if (row >= 0) {
+                sum += table.number(row, 0) + table.number(row, dimensions - 1);
+            }
+        }
+        prefetched = sum;
+    }
+
+    /** Computes a paragraph's vector from those of its words that have one. */
+    private void sumWords(ContentWords content, int p, WordTable table) {
+        rows = Buffers.fit(rows, content.end(p) - content.first(p));
+        int count = 0;
+        for (int i = content.first(p); i < content.end(p); i++) {
+            int row = content.row(content.word(i));
+            rows[count] = row;
+            count += ~row >>> 31;
+        }
+        table.sum(rows, count, vectors[p]);
     }
 
     private float cosineWithFar(ContentWords content, int p) {

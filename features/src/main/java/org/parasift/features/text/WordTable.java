@@ -6,9 +6,6 @@ import org.parasift.features.hash.KeyIndex;
 
 /** Stores the learned idf and vector of each word, by {@link Stemmer stem}. Immutable and thread-safe. */
 public final class WordTable {
-    /** The number of vectors cached as floats. They cover two thirds of an article's words in 0.5 MB. */
-    private static final int READY = 2048;
-
     /** Converts bytes to floats. A lookup takes half the time of a cast. */
     private static final float[] FLOATS = new float[1 << Byte.SIZE];
 
@@ -24,8 +21,6 @@ public final class WordTable {
     private final float[] scales;
     private final byte[] vectors;
     private final KeyIndex index;
-    /** The vectors of the most frequent words as floats, and null for other words. */
-    private final float[] @Nullable [] ready;
 
     /**
      * Creates a table that takes ownership of the arrays.
@@ -43,18 +38,6 @@ public final class WordTable {
         this.scales = scales;
         this.vectors = vectors;
         this.index = new KeyIndex(keys);
-        this.ready = new float[keys.length][];
-        float[] sorted = idf.clone();
-        Arrays.sort(sorted);
-        int left = dimensions == 0 ? 0 : READY;
-        for (int row = 0; row < keys.length && left > 0; row++) {
-            if (idf[row] <= sorted[Math.min(READY, sorted.length) - 1]) {
-                float[] floats = new float[dimensions];
-                vector(row, floats);
-                ready[row] = floats;
-                left--;
-            }
-        }
     }
 
     /** Returns the dimension of the vectors, or 0 if there are none. */
@@ -77,20 +60,53 @@ public final class WordTable {
 
     /** Returns one component of a word's vector. */
     public float number(int row, int dimension) {
-        return scales[row] * FLOATS[vectors[row * dimensions + dimension] & 0xFF];
+        return scales[row] * level(row, dimension);
     }
 
-    /** Returns the cached vector of a frequent word, which must not be modified, or null for other words. */
+    /**
+     * Returns null.
+     *
+     * @deprecated No vectors are cached any more; use {@link #vector}.
+     */
+    @Deprecated
+    @SuppressWarnings("InlineMeSuggester") // callers should use another method, not the constant
     public float @Nullable [] ready(int row) {
-        return ready[row];
+        return null;
     }
 
     /** Writes a word's vector. */
     public void vector(int row, float[] into) {
-        float scale = scales[row];
-        int from = row * dimensions;
         for (int d = 0; d < into.length; d++) {
-            into[d] = scale * FLOATS[vectors[from + d] & 0xFF];
+            into[d] = number(row, d);
         }
+    }
+
+    /** Writes the sum of the vectors of the first {@code count} rows, added in order. */
+    public void sum(int[] rows, int count, float[] into) {
+        Arrays.fill(into, 0);
+        int i = 0;
+        for (; i + 3 < count; i += 4) {
+            addFour(rows[i], rows[i + 1], rows[i + 2], rows[i + 3], into);
+        }
+        for (; i < count; i++) {
+            for (int d = 0; d < dimensions; d++) {
+                into[d] += number(rows[i], d);
+            }
+        }
+    }
+
+    private void addFour(int a, int b, int c, int e, float[] into) {
+        float scaleA = scales[a];
+        float scaleB = scales[b];
+        float scaleC = scales[c];
+        float scaleE = scales[e];
+        for (int d = 0; d < dimensions; d++) {
+            into[d] =
+                    into[d] + scaleA * level(a, d) + scaleB * level(b, d) + scaleC * level(c, d) + scaleE * level(e, d);
+        }
+    }
+
+    private float level(int row, int dimension) {
+        return FLOATS[vectors[row * dimensions + dimension] & 0xFF];
     }
 }
