@@ -42,6 +42,7 @@ final class ArticleScorer implements ArticleScores {
     private final double[] means;
     private final double[] leads;
     private final double[] wholes;
+    private boolean averaged;
     private boolean wholeScored;
 
     ArticleScorer(Page page, WeightedBags bags, TextScorer scorer) {
@@ -78,7 +79,7 @@ final class ArticleScorer implements ArticleScores {
             scorer.score(bag, one);
             System.arraycopy(one, 0, scores, p * names, names);
         }
-        average();
+        averaged = false;
         wholeScored = false;
     }
 
@@ -113,11 +114,13 @@ final class ArticleScorer implements ArticleScores {
 
     @Override
     public double mean(int score) {
+        average();
         return means[score];
     }
 
     @Override
     public double lead(int score) {
+        average();
         return leads[score];
     }
 
@@ -144,6 +147,10 @@ final class ArticleScorer implements ArticleScores {
     }
 
     private void average() {
+        if (averaged) {
+            return;
+        }
+        averaged = true;
         ParagraphLayout layout = page.layout();
         for (int score = 0; score < names; score++) {
             double sum = 0;

@@ -64,16 +64,17 @@ public final class ArticleWords {
         ArticleText text = page.text();
         Vocabulary vocabulary = page.vocabulary();
         weighWords(text, vocabulary, story);
+        long[] stems = vocabulary.stems(text);
         for (int word = 0; word < vocabulary.size(); word++) {
             if (wordWeights[word] > 0 && (vocabulary.lists(word) & WordLists.STOP) == 0) {
-                add(text.chars(), text.tokens(), vocabulary.firstToken(word), wordWeights[word]);
+                add(text.tokens(), vocabulary.firstToken(word), stems[word], wordWeights[word]);
             }
         }
         titleText.read(title, Tokenizer.standard());
         Tokens titleTokens = titleText.tokens();
         for (int i = 0; i < titleTokens.size(); i++) {
             if ((WordLists.of(titleTokens.hash(i)) & WordLists.STOP) == 0) {
-                add(titleText.chars(), titleTokens, i, TITLE_WEIGHT);
+                add(titleTokens, i, Stemmer.keyOfWord(titleText.chars(), titleTokens, i), TITLE_WEIGHT);
             }
         }
         return counts;
@@ -107,11 +108,11 @@ public final class ArticleWords {
             double weight = idf.weight(counts.row(i) - 1);
             squares += counts.value(i) * weight * weight;
         }
-        vector.clear();
+        vector.clear(idf.table().index(), counts.size());
         for (int i = 0; i < counts.size(); i++) {
             if (counts.row(i) > 0) {
-                vector.add(
-                        counts.key(i), (float) (Math.sqrt(counts.value(i) / squares) * idf.weight(counts.row(i) - 1)));
+                float value = (float) (Math.sqrt(counts.value(i) / squares) * idf.weight(counts.row(i) - 1));
+                vector.addFound(counts.key(i), counts.entry(i), value);
             }
         }
         return vector;
@@ -147,20 +148,11 @@ public final class ArticleWords {
         return ".!?".indexOf(text.chars()[last]) >= 0;
     }
 
-    private void add(char[] chars, Tokens tokens, int token, float weight) {
-        if (tokens.kind(token) == TokenKind.WORD) {
-            long key = key(chars, tokens, token);
-            if (key != 0) {
-                counts.add(key, weight);
-            }
+    /** Counts a word by its stem. The stemmer rejects two-letter words, but EU, UK and UN are evidence. */
+    private void add(Tokens tokens, int token, long stem, float weight) {
+        long hash = tokens.end(token) - tokens.start(token) == 2 ? tokens.hash(token) : stem;
+        if (hash != 0 && tokens.kind(token) == TokenKind.WORD) {
+            counts.add(NGrams.wordKey(hash), weight);
         }
-    }
-
-    /** Returns the key of a word's stem, or 0. The stemmer rejects two-letter words, but EU, UK and UN are evidence. */
-    private static long key(char[] chars, Tokens tokens, int token) {
-        long stem = tokens.end(token) - tokens.start(token) == 2
-                ? tokens.hash(token)
-                : Stemmer.keyOfWord(chars, tokens, token);
-        return stem == 0 ? 0 : NGrams.wordKey(stem);
     }
 }

@@ -126,6 +126,11 @@ public final class FeatureVector {
         return size++;
     }
 
+    /** Returns a feature's lookup result from the last {@link #find}. */
+    long entry(int i) {
+        return entries[i];
+    }
+
     void increment(int i) {
         values[i]++;
     }

@@ -102,6 +102,19 @@ public final class KeyTable {
         return index.row(key);
     }
 
+    /**
+     * Looks up several keys, which is faster than one at a time.
+     *
+     * @param keys the keys
+     * @param rows receives the row of each key, or -1; it must be another array, and not shorter than {@code keys}
+     */
+    public void rows(long[] keys, long[] rows) {
+        index.find(keys, 0, keys.length, rows);
+        for (int i = 0; i < keys.length; i++) {
+            rows[i] = index.foundRow(rows[i]) - 1L;
+        }
+    }
+
     KeyIndex index() {
         return index;
     }

@@ -208,6 +208,17 @@ class FeatureExtractorTest {
     }
 
     @Test
+    void batchLookupsEqualSingleLookups() {
+        long[] keys = new Random(4).longs().distinct().limit(1000).toArray();
+        KeyTable table = KeyTable.of(Arrays.copyOf(keys, 511)); // half full, so many keys collide
+        long[] rows = new long[keys.length];
+        table.rows(keys, rows);
+        for (int i = 0; i < keys.length; i++) {
+            assertThat(rows[i]).isEqualTo(table.row(keys[i])).isEqualTo(i < 511 ? i : -1);
+        }
+    }
+
+    @Test
     void tablesFindAllTheirKeysAndNoOthers() {
         Random random = new Random(3);
         for (int size : new int[] {0, 1, 2, 3, 100, 70_000}) {

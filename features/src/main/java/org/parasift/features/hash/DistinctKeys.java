@@ -7,10 +7,8 @@ import java.util.Arrays;
  * their low bits select the slot. Reusable, and not thread-safe while keys are added.
  */
 public final class DistinctKeys {
-    /** Open addressing. A slot holds {@code base + 1 + number}, so raising {@code base} clears all slots. */
+    /** Open addressing. A slot holds a key's number plus 1, or 0 if it is empty. */
     private int[] slots = new int[4 * 512];
-
-    private int base;
 
     private long[] keys = new long[512];
     /** The number of slots in use minus 1. It is sized for the current article, not for the largest so far. */
@@ -23,14 +21,11 @@ public final class DistinctKeys {
 
     /** Removes all keys. {@code likely} estimates the next number of keys; the table grows if there are more. */
     public void clear(int likely) {
-        base += size;
         size = 0;
-        if (base > Integer.MAX_VALUE / 2) {
-            Arrays.fill(slots, 0);
-            base = 0;
-        }
         room = Math.min(Math.max(1, likely), keys.length);
         mask = Integer.highestOneBit(room) * 4 - 1;
+        // Clearing also brings the slots into the cache, much faster than the random accesses that follow would.
+        Arrays.fill(slots, 0, mask + 1, 0);
     }
 
     public int size() {
@@ -44,34 +39,34 @@ public final class DistinctKeys {
 
     /** Returns the number of a key. A new key is added and gets the previous {@link #size()} as its number. */
     public int number(long key) {
-        int slot = (int) key & mask;
-        while (true) {
-            int number = slots[slot] - base - 1;
-            if (number < 0) {
-                if (size == room) {
-                    grow();
-                    slot = free(key);
-                }
-                keys[size] = key;
-                slots[slot] = base + size + 1;
-                return size++;
-            }
-            if (keys[number] == key) {
-                return number;
-            }
-            slot = (slot + 1) & mask;
+        if (size == room) {
+            grow();
         }
+        int slot = slot(key);
+        int stored = slots[slot] - 1;
+        // Whether a key is new is unpredictable, so a mask takes the place of a branch.
+        int isNew = stored >> 31;
+        int number = (stored & ~isNew) | (size & isNew);
+        keys[size] = key;
+        slots[slot] = number + 1;
+        size -= isNew;
+        return number;
     }
 
     /** Returns the number of a key, or -1 if it is absent. */
     public int find(long key) {
-        int slot = (int) key & mask;
-        int number = slots[slot] - base - 1;
-        while (number >= 0 && keys[number] != key) {
-            slot = (slot + 1) & mask;
-            number = slots[slot] - base - 1;
+        return slots[slot(key)] - 1;
+    }
+
+    /** Returns the slot that holds a key, or the empty slot for it. The loop repeats only after a collision. */
+    private int slot(long key) {
+        for (int slot = (int) key & mask; ; slot = (slot + 1) & mask) {
+            int number = slots[slot] - 1;
+            long difference = keys[number & ~(number >> 31)] ^ key;
+            if (((difference | -difference) & ~number) >= 0) {
+                return slot;
+            }
         }
-        return Math.max(number, -1);
     }
 
     private void grow() {
@@ -81,20 +76,10 @@ public final class DistinctKeys {
         } else {
             Arrays.fill(slots, 0);
         }
-        base = 0;
         room = keys.length;
         mask = slots.length - 1;
         for (int number = 0; number < size; number++) {
-            slots[free(keys[number])] = number + 1;
+            slots[slot(keys[number])] = number + 1;
         }
-    }
-
-    /** Returns the empty slot for a new key. */
-    private int free(long key) {
-        int slot = (int) key & mask;
-        while (slots[slot] != 0) {
-            slot = (slot + 1) & mask;
-        }
-        return slot;
     }
 }

@@ -13,7 +13,6 @@ public final class KeyIndex {
     private final int shift;
     private final int rowBits;
     private final long rowMask;
-    private final long mask;
     /** The bits of a slot that hold the key. */
     private final long keyMask;
 
@@ -39,8 +38,7 @@ public final class KeyIndex {
         shift = 64 - Integer.numberOfTrailingZeros(capacity);
         rowBits = 32 - Integer.numberOfLeadingZeros(Math.max(1, keys.length));
         rowMask = (1L << rowBits) - 1;
-        mask = high(bits);
-        keyMask = mask << rowBits;
+        keyMask = high(bits) << rowBits;
         for (int row = 0; row < keys.length; row++) {
             long entry = (keys[row] << rowBits) | (row + 1);
             if (notes.length > 0) {
@@ -74,8 +72,7 @@ public final class KeyIndex {
 
     /** Returns the row of a key, or -1. */
     public int row(long key) {
-        int slot = (int) (key >>> shift);
-        return foundRow(entry(key & mask, slot, slots[slot])) - 1;
+        return foundRow(probe(key, (int) (key >>> shift))) - 1;
     }
 
     /**
@@ -86,15 +83,22 @@ public final class KeyIndex {
         for (int i = from; i < to; i++) {
             into[i] = slots[(int) (keys[i] >>> shift)];
         }
-        for (int i = from; i < to; i++) {
-            long key = keys[i] & mask;
-            long found = into[i];
-            long difference = (found ^ (key << rowBits)) & keyMask;
-            // The only branch, rarely taken: the slot holds another key.
-            if (((difference | -difference) & (found | -found)) < 0) {
-                found = entry(key, (int) (keys[i] >>> shift), found);
-            }
-            into[i] = found & ~keyMask;
+        for (int start = from; start < to; start += Long.SIZE) {
+            compare(keys, start, Math.min(Long.SIZE, to - start), into);
+        }
+    }
+
+    /** Completes up to 64 lookups. A third of the slots hold another key, which a branch would mispredict. */
+    private void compare(long[] keys, int start, int count, long[] found) {
+        long collisions = 0;
+        for (int i = 0; i < count; i++) {
+            long entry = found[start + i];
+            collisions |= collision(entry, keys[start + i]) << i;
+            found[start + i] = entry & ~keyMask;
+        }
+        for (; collisions != 0; collisions &= collisions - 1) {
+            int i = start + Long.numberOfTrailingZeros(collisions);
+            found[i] = probe(keys[i], (int) (keys[i] >>> shift) + 1) & ~keyMask;
         }
     }
 
@@ -108,16 +112,19 @@ public final class KeyIndex {
         return (int) (found >>> rowBits);
     }
 
-    /** Probes for a key and returns the contents of its slot, or 0. */
-    private long entry(long key, int home, long first) {
-        long wanted = key << rowBits;
-        int last = slots.length - 1;
-        int slot = home;
-        long found = first;
-        while (found != 0 && ((found ^ wanted) & keyMask) != 0) {
-            slot = (slot + 1) & last;
-            found = slots[slot];
-        }
-        return found;
+    /** Searches from a slot on and returns the contents of a key's slot, or 0. */
+    private long probe(long key, int from) {
+        int slot = from;
+        long entry;
+        do {
+            entry = slots[slot++ & (slots.length - 1)];
+        } while (collision(entry, key) != 0);
+        return entry;
+    }
+
+    /** Returns 1 if a slot holds another key, and 0 if it is empty or holds this one. */
+    private long collision(long entry, long key) {
+        long difference = (entry ^ (key << rowBits)) & keyMask;
+        return ((difference | -difference) & (entry | -entry)) >>> 63;
     }
 }

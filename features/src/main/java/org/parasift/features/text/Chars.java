@@ -21,6 +21,11 @@ public final class Chars {
         return (flags(c) & UPPER) != 0;
     }
 
+    /** Returns 1 for an upper-case letter and 0 otherwise, for counting without a branch. */
+    static int countUpper(char c) {
+        return (flags(c) & UPPER) / UPPER;
+    }
+
     public static boolean isLower(char c) {
         return (flags(c) & LOWER) != 0;
     }

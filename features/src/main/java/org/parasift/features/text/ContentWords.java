@@ -40,6 +40,7 @@ public final class ContentWords {
     private int[] prose = new int[512];
 
     private int[] firstParagraph = new int[512];
+    private int[] lastParagraph = new int[512];
     private int[] firstProse = new int[512];
     private int[] lastProse = new int[512];
     /** The last place of each word. */
@@ -49,7 +50,6 @@ public final class ContentWords {
     private int[] words = new int[1024];
 
     private boolean[] name = new boolean[1024];
-    private int[] paragraphOf = new int[1024];
     /** The previous and next paragraphs that contain the word at each place. */
     private int[] before = new int[1024];
 
@@ -129,7 +129,7 @@ public final class ContentWords {
     }
 
     public int lastParagraph(int word) {
-        return paragraphOf[latest[word]];
+        return lastParagraph[word];
     }
 
     /** Returns the first prose paragraph that contains a word, or {@link #FAR}. */
@@ -155,17 +155,14 @@ public final class ContentWords {
     private void findStems(ArticleText text, Vocabulary vocabulary) {
         char[] chars = text.chars();
         Tokens tokens = text.tokens();
-        int size = vocabulary.size();
-        for (int word = 0; word < size; word++) {
-            contentWord[word] = NONE;
-            if ((vocabulary.lists(word) & WordLists.STOP) == 0) {
-                int token = vocabulary.firstToken(word);
-                if (Stemmer.dependsOnForm(chars, tokens, token)) {
-                    contentWord[word] = BY_FORM;
-                } else {
-                    long key = Stemmer.keyOfWord(chars, tokens, token);
-                    contentWord[word] = key == 0 ? NONE : stems.number(key);
-                }
+        long[] keys = vocabulary.stems(text);
+        for (int word = 0; word < vocabulary.size(); word++) {
+            if ((vocabulary.lists(word) & WordLists.STOP) != 0) {
+                contentWord[word] = NONE;
+            } else if (Stemmer.dependsOnForm(chars, tokens, vocabulary.firstToken(word))) {
+                contentWord[word] = BY_FORM;
+            } else {
+                contentWord[word] = keys[word] == 0 ? NONE : stems.number(keys[word]);
             }
         }
     }
@@ -175,6 +172,8 @@ public final class ContentWords {
         int size = stems.size();
         reserveContentWords(size);
         Arrays.fill(latest, from, size, -1);
+        Arrays.fill(firstParagraph, from, size, FAR);
+        Arrays.fill(lastParagraph, from, size, -FAR);
         Arrays.fill(prose, from, size, 0);
         Arrays.fill(firstProse, from, size, FAR);
         Arrays.fill(lastProse, from, size, -1);
@@ -248,25 +247,21 @@ public final class ContentWords {
             growEntries();
         }
         int last = latest[word];
-        before[entries] = -FAR;
-        after[entries] = FAR;
-        if (last < 0) {
-            firstParagraph[word] = p;
-        } else if (paragraphOf[last] == p) {
+        if (lastParagraph[word] == p) {
             name[last] |= isName;
             return;
-        } else {
-            before[entries] = paragraphOf[last];
-            after[last] = p;
         }
+        // A new word has no last place. It writes to its own instead, which avoids an unpredictable branch.
+        after[last + ((entries + 1) & (last >> 31))] = p;
+        after[entries] = FAR;
+        before[entries] = lastParagraph[word];
+        firstParagraph[word] = Math.min(firstParagraph[word], p);
+        lastParagraph[word] = p;
         latest[word] = entries;
-        paragraphOf[entries] = p;
         if (isProse[p]) {
             prose[word]++;
+            firstProse[word] = Math.min(firstProse[word], p);
             lastProse[word] = p;
-            if (firstProse[word] == FAR) {
-                firstProse[word] = p;
-            }
         }
         words[entries] = word;
         name[entries] = isName;
@@ -277,7 +272,6 @@ public final class ContentWords {
         int capacity = 2 * words.length;
         words = Arrays.copyOf(words, capacity);
         name = Arrays.copyOf(name, capacity);
-        paragraphOf = Arrays.copyOf(paragraphOf, capacity);
         before = Arrays.copyOf(before, capacity);
         after = Arrays.copyOf(after, capacity);
     }
@@ -290,6 +284,7 @@ public final class ContentWords {
             rows = Arrays.copyOf(rows, capacity);
             prose = Arrays.copyOf(prose, capacity);
             firstParagraph = Arrays.copyOf(firstParagraph, capacity);
+            lastParagraph = Arrays.copyOf(lastParagraph, capacity);
             firstProse = Arrays.copyOf(firstProse, capacity);
             lastProse = Arrays.copyOf(lastProse, capacity);
             latest = Arrays.copyOf(latest, capacity);

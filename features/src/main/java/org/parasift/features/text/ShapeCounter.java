@@ -14,8 +14,8 @@ public final class ShapeCounter {
 
     private static final int BATCH = 1024;
 
-    /** The action for each ASCII character, then for all others. About 90% of text, a-z and spaces, needs none. */
-    private static final byte[] ACTION = new byte[0x81];
+    /** The action for each character. About 90% of text, a-z and spaces, needs none. */
+    private static final byte[] ACTION = new byte[Character.MAX_VALUE + 1];
 
     private static final byte NOTHING = 0;
     private static final byte CAPITAL = 1;
@@ -49,7 +49,7 @@ public final class ShapeCounter {
         ACTION[']'] = CLOSED_BRACKET;
         ACTION[':'] = COLON;
         ACTION['@'] = AT_SIGN;
-        ACTION[0x80] = BEYOND_ASCII;
+        Arrays.fill(ACTION, 0x80, ACTION.length, BEYOND_ASCII);
     }
 
     /** The positions of the characters that need an action. */
@@ -118,7 +118,7 @@ public final class ShapeCounter {
             for (int k = 0; k < count; k++) {
                 int i = places[k];
                 char c = text[i];
-                int action = ACTION[Math.min(c, 0x80)];
+                int action = ACTION[c];
                 marks += action >= POINT && action < BEYOND_ASCII ? 1 : 0;
                 switch (action) {
                     case CAPITAL -> {
@@ -176,7 +176,7 @@ public final class ShapeCounter {
         int count = 0;
         for (int i = from; i < to; i++) {
             places[count] = i;
-            count += (ACTION[Math.min(text[i], 0x80)] + 0xF) >>> 4;
+            count += (ACTION[text[i]] + 0xF) >>> 4;
         }
         return count;
     }
@@ -264,11 +264,10 @@ public final class ShapeCounter {
             }
             stopWords += lists & WordLists.STOP;
             youWords += (lists & WordLists.YOU) / WordLists.YOU;
-            if (Chars.isUpper(chars[start])) {
-                titleWords += i > first ? 1 : 0;
-                capitalWords += end - start > 1 && Chars.isUpper(chars[end - 1]) ? 1 : 0;
-                credit |= (lists & WordLists.CREDIT) != 0;
-            }
+            int capitalized = Chars.countUpper(chars[start]);
+            titleWords += i > first ? capitalized : 0;
+            capitalWords += Math.min(end - start - 1, capitalized & Chars.countUpper(chars[end - 1]));
+            credit |= (lists & capitalized * WordLists.CREDIT) != 0;
         }
     }
 

@@ -28,7 +28,7 @@ public final class Stemmer {
     static boolean dependsOnForm(char[] text, Tokens tokens, int i) {
         int end = tokens.end(i);
         return text[tokens.start(i)] >= 0x80
-                || ((text[end - 1] | 0x20) == 's' && end - tokens.start(i) > 1 && !isPlain(text[end - 2]));
+                || (end - tokens.start(i) > 1 && !isPlain(text[end - 2]) && (text[end - 1] | 0x20) == 's');
     }
 
     private static boolean isPlain(char c) {

@@ -17,8 +17,11 @@ public final class Vocabulary {
 
     private int[] counts = new int[512];
     private short[] lists = new short[512];
+    private long[] stems = new long[512];
+    private boolean stemmed;
 
     public void read(Tokens tokens) {
+        stemmed = false;
         int size = tokens.size();
         words = Buffers.fit(words, size);
         distinct.clear(size + 1);
@@ -67,6 +70,24 @@ public final class Vocabulary {
     /** Returns the bits of the {@link WordLists} that contain a word. */
     public int lists(int word) {
         return lists[word];
+    }
+
+    /**
+     * Returns the {@link Stemmer#keyOfWord stem} of each word's first token, or 0 for a stop word. The stems are computed
+     * on first use, and the array must not be modified.
+     *
+     * @param text the text whose tokens were read
+     */
+    public long[] stems(ArticleText text) {
+        if (!stemmed) {
+            stems = Buffers.fit(stems, size());
+            for (int word = 0; word < size(); word++) {
+                boolean stop = (lists[word] & WordLists.STOP) != 0;
+                stems[word] = stop ? 0 : Stemmer.keyOfWord(text.chars(), text.tokens(), firstTokens[word]);
+            }
+            stemmed = true;
+        }
+        return stems;
     }
 
     private void grow() {
