@@ -91,14 +91,7 @@ public final class WeightSections {
         byte[] bytes = packed
                 ? PackedWeights.unpack(from.readBlock("packed weights"), count, bias.length)
                 : from.readBytes(count, "weights");
-        float[] weights = new float[scales.length + bytes.length]; // starts with a row of zeros
-        for (int c = 0; c < scales.length; c++) {
-            float scale = scales[c];
-            for (int i = c; i < bytes.length; i += scales.length) {
-                weights[scales.length + i] = scale * bytes[i];
-            }
-        }
-        return new LinearWeights(bias, keys, weights, bytes, quantization);
+        return LinearWeights.quantized(bias, keys, bytes, quantization);
     }
 
     public static void writeIdf(Idf idf, ModelWriter to) throws IOException {

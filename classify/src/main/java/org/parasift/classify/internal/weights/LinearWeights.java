@@ -17,22 +17,16 @@ import org.parasift.features.KeyTable;
 public final class LinearWeights {
     private final double[] bias;
     private final long[] keys;
-    /** Row-major, with a leading row of zeros for unknown features. */
-    private final float[] weights;
-
+    private final WeightMatrix weights;
     private final Quantization quantization;
     private final KeyTable table;
     /** The copy of the weights inside the table, or null if there is none. */
     private final @Nullable InlineWeights inline;
 
-    /**
-     * Takes one bias per column, distinct keys in ascending unsigned order, and row-major weights after a row of zeros.
-     *
-     * @param bytes the quantized weights before scaling, without that row, or null if they are not available
-     */
-    public LinearWeights(
-            double[] bias, long[] keys, float[] weights, byte @Nullable [] bytes, Quantization quantization) {
-        requireValid(bias, keys, weights);
+    /** Takes the quantized weights before scaling as {@code bytes}, or null if they are not available. */
+    private LinearWeights(
+            double[] bias, long[] keys, WeightMatrix weights, byte @Nullable [] bytes, Quantization quantization) {
+        requireValid(bias, keys);
         this.bias = bias.clone();
         this.keys = keys;
         this.weights = weights;
@@ -57,9 +51,21 @@ public final class LinearWeights {
 
     /** Creates a model from distinct keys in ascending unsigned order and row-major weights with one column per bias. */
     public static LinearWeights of(double[] bias, long[] keys, float[] weights, Quantization quantization) {
+        requireSize(bias, keys, weights.length);
         float[] padded = new float[bias.length + weights.length];
         System.arraycopy(weights, 0, padded, bias.length, weights.length);
-        return new LinearWeights(bias, keys, padded, InlineWeights.bytes(weights, quantization), quantization);
+        WeightMatrix matrix = new FloatMatrix(bias.length, padded);
+        return new LinearWeights(bias, keys, matrix, InlineWeights.bytes(weights, quantization), quantization);
+    }
+
+    /** Creates a model from distinct keys in ascending unsigned order and row-major 8-bit weights before scaling. */
+    public static LinearWeights quantized(double[] bias, long[] keys, byte[] levels, Quantization quantization) {
+        requireSize(bias, keys, levels.length);
+        float[] scales = new float[bias.length];
+        for (int column = 0; column < scales.length; column++) {
+            scales[column] = quantization.scales().get(column);
+        }
+        return new LinearWeights(bias, keys, new ByteMatrix(scales, levels), levels, quantization);
     }
 
     /** Creates a model from distinct keys in any order and row-major weights with one column per bias. */
@@ -75,6 +81,7 @@ public final class LinearWeights {
     /** Sorts rows by key, reading the weight of a row and column from index {@code row * bias.length + column}. */
     public static LinearWeights sorted(double[] bias, long[] keys, IntToDoubleFunction weights) {
         int columns = bias.length;
+        requireSize(bias, keys, (long) keys.length * columns);
         int[] order = KeyTable.order(keys);
         long[] sortedKeys = new long[keys.length];
         float[] padded = new float[Math.multiplyExact(keys.length + 1, columns)];
@@ -85,7 +92,7 @@ public final class LinearWeights {
                 padded[(i + 1) * columns + c] = (float) weights.applyAsDouble(row * columns + c);
             }
         }
-        return new LinearWeights(bias, sortedKeys, padded, null, Quantization.NONE);
+        return new LinearWeights(bias, sortedKeys, new FloatMatrix(columns, padded), null, Quantization.NONE);
     }
 
     /** Returns a copy that uses the idf's table if it has the same keys, so that one lookup serves both. */
@@ -106,6 +113,10 @@ public final class LinearWeights {
         return bias.length;
     }
 
+    public double bias(int column) {
+        return bias[column];
+    }
+
     /** Returns a copy of the biases. */
     public double[] biases() {
         return bias.clone();
@@ -120,7 +131,7 @@ public final class LinearWeights {
     }
 
     public float weight(int row, int column) {
-        return weights[(row + 1) * bias.length + column];
+        return weights.weight(row + 1, column);
     }
 
     public boolean has(long key) {
@@ -171,90 +182,25 @@ public final class LinearWeights {
             inline.score(bias, vector, into);
             return;
         }
-        int columns = bias.length;
-        int column = 0;
-        for (; column + 3 < columns; column += 4) {
-            scoreFour(vector, column, into);
-        }
-        if (column + 1 < columns) {
-            scoreTwo(vector, column, into);
-            column += 2;
-        }
-        for (; column < columns; column++) {
-            into[column] = scoreOne(vector, column);
-        }
+        weights.score(bias, vector, into);
     }
 
-    private double scoreOne(FeatureVector vector, int column) {
-        double score = bias[column];
-        int columns = bias.length;
-        int size = vector.size();
-        for (int i = 0; i < size; i++) {
-            score += (double) vector.value(i) * weights[vector.row(i) * columns + column];
-        }
-        return score;
-    }
-
-    /** Scores two columns at once, like {@link #scoreFour}. */
-    private void scoreTwo(FeatureVector vector, int column, double[] into) {
-        double a = bias[column];
-        double b = bias[column + 1];
-        int columns = bias.length;
-        int size = vector.size();
-        for (int i = 0; i < size; i++) {
-            double value = vector.value(i);
-            int at = vector.row(i) * columns + column;
-            a += value * weights[at];
-            b += value * weights[at + 1];
-        }
-        into[column] = a;
-        into[column + 1] = b;
-    }
-
-    /** Scores four columns at once. The sums stay in registers, and their additions overlap. */
-    private void scoreFour(FeatureVector vector, int column, double[] into) {
-        double a = bias[column];
-        double b = bias[column + 1];
-        double c = bias[column + 2];
-        double d = bias[column + 3];
-        int columns = bias.length;
-        int size = vector.size();
-        for (int i = 0; i < size; i++) {
-            double value = vector.value(i);
-            int at = vector.row(i) * columns + column;
-            a += value * weights[at];
-            b += value * weights[at + 1];
-            c += value * weights[at + 2];
-            d += value * weights[at + 3];
-        }
-        into[column] = a;
-        into[column + 1] = b;
-        into[column + 2] = c;
-        into[column + 3] = d;
-    }
-
-    private static void requireValid(double[] bias, long[] keys, float[] weights) {
-        if (bias.length == 0 || weights.length != ((long) keys.length + 1) * bias.length) {
+    private static void requireSize(double[] bias, long[] keys, long weights) {
+        if (bias.length == 0 || weights != (long) keys.length * bias.length) {
             throw new IllegalArgumentException(
-                    weights.length + " weights for " + keys.length + " rows of " + bias.length + " columns");
+                    weights + " weights for " + keys.length + " rows of " + bias.length + " columns");
         }
+    }
+
+    private static void requireValid(double[] bias, long[] keys) {
         for (double value : bias) {
-            requireFinite(value);
-        }
-        for (float value : weights) {
-            requireFinite(value);
+            WeightMatrix.requireFinite(value);
         }
         for (int i = 1; i < keys.length; i++) {
             if (Long.compareUnsigned(keys[i - 1], keys[i]) >= 0) {
                 throw new IllegalArgumentException(
                         "key " + Long.toHexString(keys[i]) + " of row " + i + " is not in ascending order");
             }
-        }
-    }
-
-    private static void requireFinite(double value) {
-        if (!Double.isFinite(value)) {
-            throw new IllegalArgumentException("weight " + value + " (expected a finite number)");
         }
     }
 }
