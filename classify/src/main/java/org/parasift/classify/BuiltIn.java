@@ -3,13 +3,24 @@ package org.parasift.classify;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.parasift.classify.internal.format.ModelContainer;
 
 /** Reads the models in this jar. */
 final class BuiltIn {
+    /** The JDK copies each read through a native buffer of the same size. */
+    private static final int CHUNK = 1 << 16;
+
     private BuiltIn() {}
 
     interface Parser<T> {
         T read(InputStream in) throws IOException;
+    }
+
+    /** Reads the news model. It verifies only the checksum, because {@code DeferredPartsTest} validates the rest. */
+    static Model newsModel() {
+        return ModelSections.readTrusted(ModelContainer.open(read("news.psm", BuiltIn::readAll)));
     }
 
     static <T> T read(String resource, Parser<T> parser) {
@@ -22,5 +33,23 @@ final class BuiltIn {
         } catch (IOException e) {
             throw new UncheckedIOException("reading the built-in model", e);
         }
+    }
+
+    /** Reads a stream into one array. Unlike {@code readAllBytes}, it makes no copy if the stream knows its length. */
+    static byte[] readAll(InputStream in) throws IOException {
+        byte[] bytes = new byte[in.available()];
+        int length = 0;
+        while (length < bytes.length) {
+            int count = in.read(bytes, length, Math.min(CHUNK, bytes.length - length));
+            if (count < 0) {
+                return Arrays.copyOf(bytes, length);
+            }
+            length += count;
+        }
+        byte[] rest = in.readAllBytes();
+        if (rest.length == 0) {
+            return bytes;
+        }
+        return ByteBuffer.allocate(length + rest.length).put(bytes).put(rest).array();
     }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.parasift.classify.internal.format.SelfCheck;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.ContextScorer;
@@ -29,21 +30,7 @@ public final class Model {
     private final Pipeline pipeline;
 
     Model(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
-        this(
-                new ModelParts(
-                        recipe,
-                        labels,
-                        link,
-                        scorer,
-                        knowledge,
-                        null,
-                        null,
-                        null,
-                        Set.of(),
-                        SiteTemplates.NONE,
-                        null,
-                        null),
-                ModelMetadata.NONE);
+        this(ModelParts.of(recipe, labels, link, scorer, knowledge), ModelMetadata.NONE);
     }
 
     Model(ModelParts parts, ModelMetadata metadata) {
@@ -489,7 +476,7 @@ public final class Model {
     }
 
     /**
-     * Records the current probabilities of some texts as self-checks, which are verified whenever the model is loaded.
+     * Records the current probabilities of some texts as self-checks, which {@link ModelFile} verifies when it reads the model.
      *
      * @param texts the texts to store in the model
      * @return a copy
@@ -504,7 +491,12 @@ public final class Model {
 
     /** {@return the model for plain text and Markdown in languages other than English, if any} */
     public Optional<MarkupModel> otherLanguages() {
-        return Optional.ofNullable(parts.otherLanguages());
+        return Optional.ofNullable(parts.otherLanguages()).map(Supplier::get);
+    }
+
+    /** {@return whether there is a model for {@linkplain #otherLanguages other languages}, without loading it} */
+    public boolean cleansOtherLanguages() {
+        return parts.otherLanguages() != null;
     }
 
     /**
@@ -515,7 +507,7 @@ public final class Model {
      * @throws IllegalArgumentException if this is not a news model with layout features
      */
     public Model withOtherLanguages(MarkupModel lines) {
-        return new Model(parts.with(lines, parts.omitted()), metadata);
+        return new Model(parts.with(() -> lines, parts.omitted()), metadata);
     }
 
     /** {@return the trained language identifier; empty if the model uses hand-written rules or is not a news model} */

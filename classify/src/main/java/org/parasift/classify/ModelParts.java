@@ -3,6 +3,7 @@ package org.parasift.classify;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.TreeTopicPass;
 import org.parasift.classify.internal.pipeline.Generation;
@@ -18,7 +19,7 @@ import org.parasift.features.Knowledge;
  *
  * @param topic null if the model has no topic model
  * @param tuning null if the model is not fine-tuned
- * @param otherLanguages null if text in other languages is kept
+ * @param otherLanguages null if text in other languages is kept; the built-in model reads this part on first use
  * @param omitted the rules of its generation that the model does not use
  * @param templates the site templates that override its decisions
  * @param languageId null if languages are identified by hand-written rules
@@ -32,7 +33,7 @@ record ModelParts(
         Knowledge knowledge,
         @Nullable TopicFilter topic,
         @Nullable FineTuning tuning,
-        @Nullable MarkupModel otherLanguages,
+        @Nullable Supplier<MarkupModel> otherLanguages,
         Set<FixedRule> omitted,
         SiteTemplates templates,
         @Nullable LanguageIdModel languageId,
@@ -79,6 +80,12 @@ record ModelParts(
         if (scorer instanceof LinearScorer linear && knowledge.idf().isPresent()) {
             scorer = new LinearScorer(linear.weights().sharing(knowledge.idf().get()));
         }
+    }
+
+    /** Returns the parts of a model that has no optional ones. */
+    static ModelParts of(FeatureRecipe recipe, List<String> labels, Link link, Scorer scorer, Knowledge knowledge) {
+        return new ModelParts(
+                recipe, labels, link, scorer, knowledge, null, null, null, Set.of(), SiteTemplates.NONE, null, null);
     }
 
     static boolean canBeFineTuned(Link link, Scorer scorer) {
@@ -135,7 +142,7 @@ record ModelParts(
                 segments);
     }
 
-    ModelParts with(@Nullable MarkupModel newOtherLanguages, Set<FixedRule> newOmitted) {
+    ModelParts with(@Nullable Supplier<MarkupModel> newOtherLanguages, Set<FixedRule> newOmitted) {
         return new ModelParts(
                 recipe,
                 labels,

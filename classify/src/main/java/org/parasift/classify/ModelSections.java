@@ -110,7 +110,24 @@ final class ModelSections {
         out.section("GOLD", to -> to.writeAll(model.selfChecks(), check -> check.write(to)));
     }
 
+    /** Reads a model and verifies its self-checks. */
     static Model read(ModelReader in) {
+        Model model = readUnverified(in);
+        try {
+            Analyzer analyzer = model.pipeline().analyzer();
+            model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), model.labels()));
+            return model;
+        } catch (IllegalArgumentException e) {
+            throw new ModelFormatException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Reads a model that the build has validated. Its optional parts are decoded on first use. */
+    static Model readTrusted(ModelReader in) {
+        return readUnverified(in.trusted());
+    }
+
+    private static Model readUnverified(ModelReader in) {
         ModelContainer file = new ModelContainer(in, List.of(TAGS));
         try {
             FeatureRecipe recipe = RecipeSections.read(file);
@@ -126,7 +143,7 @@ final class ModelSections {
             }
             Optional<RunSmoothing> smoothing =
                     file.optional("RUNS", from -> new RunSmoothing(from.readInt("output"), from.readDouble("step")));
-            Optional<Ensemble> second = file.optional("CTXT", from -> new Ensemble(TreeSection.read(from)));
+            Optional<Ensemble> second = file.optional("CTXT", TreeSection::readEnsemble);
             if ((smoothing.isPresent() || second.isPresent()) && !trees) {
                 throw new ModelFormatException(
                         "section " + (smoothing.isPresent() ? "RUNS" : "CTXT") + " without section TREE");
@@ -135,7 +152,7 @@ final class ModelSections {
             Scorer scorer = file.required(trees ? "TREE" : "LINR", from -> {
                 link[0] = Link.values()[from.readChoice(Link.values().length, "link")];
                 return trees
-                        ? new TreeScorer(new Ensemble(TreeSection.read(from)), smoothing, second)
+                        ? new TreeScorer(TreeSection.readEnsemble(from), smoothing, second)
                         : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
             });
             ModelMetadata metadata = new ModelMetadata(
@@ -152,7 +169,8 @@ final class ModelSections {
                     knowledge,
                     readTopic(file),
                     file.optional("FINE", FineTuning::read).orElse(null),
-                    file.optional("LANG", MarkupModel::readSections).orElse(null),
+                    file.optional("LANG", from -> from.defer(ModelReader::skipRest, MarkupModel::readSections))
+                            .orElse(null),
                     file.omitted(),
                     file.optional("TMPL", TemplateSection::read)
                             .map(SiteTemplates::of)
@@ -163,10 +181,7 @@ final class ModelSections {
                     file.optional("SEGM", Segmenter::read)
                             .map(SegmentModel::new)
                             .orElse(null));
-            Model model = new Model(parts, metadata);
-            Analyzer analyzer = model.pipeline().analyzer();
-            model.selfChecks().forEach(check -> check.verify(analyzer.selfCheck(check.text()), labels));
-            return model;
+            return new Model(parts, metadata);
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }

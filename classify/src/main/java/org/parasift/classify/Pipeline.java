@@ -1,6 +1,7 @@
 package org.parasift.classify;
 
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.RuleBasedDetector;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -56,7 +57,7 @@ final class Pipeline {
         compiled = new CompiledModel(
                 text,
                 news ? Optional.of(languageDetector(parts, extractor)) : Optional.empty(),
-                Optional.ofNullable(parts.otherLanguages()).map(MarkupModel::blocks),
+                Optional.ofNullable(parts.otherLanguages()).map(Supplier::get).map(MarkupModel::blocks),
                 topic.map(filter -> filter.model().classifier()),
                 topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
                 metadata.policy(),

@@ -264,7 +264,7 @@ public final class ModelOption {
     public static String fingerprint(Model model) {
         return checksum(model.manifest() + " " + model.policy() + " " + model.calibration()
                 + model.topicModel().map(topic -> " " + topic.threshold()).orElse("")
-                + (model.otherLanguages().isPresent() ? " languages" : "")
+                + (model.cleansOtherLanguages() ? " languages" : "")
                 + (model.templates().isEmpty() ? "" : " templates " + checksum(model.templates())));
     }
 

@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.parasift.classify.ModelFormatException;
@@ -14,16 +16,68 @@ import org.parasift.classify.ModelFormatException;
 public final class ModelReader {
     private final ByteBuffer bytes;
 
+    /** Whether the bytes are known to be valid, so that {@link #defer} need not read a part to find errors in it. */
+    private final boolean trusted;
+
     public ModelReader(byte[] all, int end) {
-        this(ByteBuffer.wrap(all, 0, end));
+        this(ByteBuffer.wrap(all, 0, end), false);
     }
 
-    private ModelReader(ByteBuffer bytes) {
+    private ModelReader(ByteBuffer bytes, boolean trusted) {
         this.bytes = bytes;
+        this.trusted = trusted;
     }
 
-    void skip(int count) {
+    /** Returns a reader of the remaining bytes that defers parts. Only for the built-in model, which the build validates. */
+    public ModelReader trusted() {
+        return new ModelReader(bytes.slice(), true);
+    }
+
+    boolean isTrusted() {
+        return trusted;
+    }
+
+    /**
+     * Reads a part that only some inputs need. A {@linkplain #trusted trusted} reader skips the part and reads it on first
+     * use. Any other reader reads it now, so that a damaged file is refused before it is used.
+     *
+     * @param skip consumes the same bytes as {@code read}, without decoding them
+     * @return a thread-safe supplier that always gives the same object
+     */
+    public <T> Supplier<T> defer(Consumer<ModelReader> skip, Function<ModelReader, T> read) {
+        if (!trusted) {
+            T part = read.apply(this);
+            return () -> part;
+        }
+        int start = bytes.position();
+        skip.accept(this);
+        ByteBuffer skipped = bytes.slice(start, bytes.position() - start);
+        return new Lazy<>(() -> {
+            ModelReader from = new ModelReader(skipped.duplicate(), true);
+            T part = read.apply(from);
+            from.end("a deferred part");
+            return part;
+        });
+    }
+
+    /** Skips a number of bytes. */
+    public void skip(int count) {
         bytes.position(bytes.position() + count);
+    }
+
+    /** Skips the rest of the section. */
+    public void skipRest() {
+        skip(bytes.remaining());
+    }
+
+    /** Skips varints, each of which ends with its only byte below 128. */
+    void skipVarints(int count) {
+        byte[] all = bytes.array();
+        int at = bytes.arrayOffset() + bytes.position();
+        for (int left = count; left > 0; at++) {
+            left -= ~all[at] >>> 31;
+        }
+        bytes.position(at - bytes.arrayOffset());
     }
 
     boolean hasMore() {
@@ -35,7 +89,7 @@ public final class ModelReader {
         need(size, 1, what);
         ByteBuffer slice = bytes.slice(bytes.position(), size);
         skip(size);
-        return new ModelReader(slice);
+        return new ModelReader(slice, trusted);
     }
 
     int readByte(String what) {
@@ -46,6 +100,12 @@ public final class ModelReader {
     public int readInt(String what) {
         need(1, 4, what);
         return bytes.getInt();
+    }
+
+    /** Returns the next int without consuming it. */
+    public int peekInt(String what) {
+        need(1, 4, what);
+        return bytes.getInt(bytes.position());
     }
 
     /** Reads varints: seven bits per byte, low bits first. */

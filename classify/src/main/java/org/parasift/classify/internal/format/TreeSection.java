@@ -3,6 +3,7 @@ package org.parasift.classify.internal.format;
 import java.io.IOException;
 import java.util.List;
 import org.parasift.classify.ModelFormatException;
+import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.classify.internal.tree.TreeNodes;
 
 /** Reads and writes the {@code TREE} section of a model file, after its link function. */
@@ -29,6 +30,12 @@ public final class TreeSection {
                 }
             }
         }
+    }
+
+    /** Reads trees for scoring. Those of the built-in model are converted to their fast form only if they are used often. */
+    public static Ensemble readEnsemble(ModelReader from) {
+        TreeNodes nodes = read(from);
+        return from.isTrusted() ? Ensemble.convertedLater(nodes) : new Ensemble(nodes);
     }
 
     public static TreeNodes read(ModelReader from) {

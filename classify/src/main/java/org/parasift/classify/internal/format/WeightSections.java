@@ -94,6 +94,21 @@ public final class WeightSections {
         return LinearWeights.quantized(bias, keys, bytes, quantization);
     }
 
+    /** Skips valid weights that do not share the keys of an idf. */
+    public static void skipWeights(ModelReader from) {
+        int columns = from.readInt("columns");
+        from.skip(Double.BYTES * columns);
+        int written = from.readByte("key bits");
+        if (written == Long.SIZE) {
+            from.skip(from.readInt("features") * (Long.BYTES + Float.BYTES * columns));
+            return;
+        }
+        from.skip(Float.BYTES * columns);
+        int rows = from.readInt("features");
+        from.skipVarints(rows);
+        from.skip((written & PACKED) != 0 ? from.readInt("packed weights") : rows * columns);
+    }
+
     public static void writeIdf(Idf idf, ModelWriter to) throws IOException {
         Idf.Steps steps = idf.steps();
         to.writeByte(steps.keyBits());
@@ -128,6 +143,20 @@ public final class WeightSections {
             weights[i] = steps.weight(counts[i] & 0xFF);
         }
         return Idf.compact(keys, weights, steps);
+    }
+
+    /** Skips a valid idf and returns its size. */
+    public static int skipIdf(ModelReader from) {
+        if (from.readByte("idf key bits") == Long.SIZE) {
+            int rows = from.readInt("idf");
+            from.skip(rows * (Long.BYTES + Float.BYTES));
+            return rows;
+        }
+        from.skip(2 * Float.BYTES);
+        int rows = from.readInt("idf");
+        from.skipVarints(rows);
+        from.skip(rows);
+        return rows;
     }
 
     /** Writes ascending keys. Keys shorter than 64 bits are delta-encoded. */

@@ -169,6 +169,23 @@ public final class SparseWeights {
         return new SparseWeights(biases, scales, keys, start, labels, from.readBytes(size, "weights"));
     }
 
+    /** Returns the number of labels of the weights that a reader is about to read. */
+    public static int peekLabels(ModelReader from) {
+        return from.peekInt("labels");
+    }
+
+    /** Skips valid weights. */
+    public static void skip(ModelReader from) {
+        from.skip(from.readInt("labels") * (Double.BYTES + Float.BYTES));
+        int features = from.readInt("features");
+        from.skip(features * Long.BYTES);
+        int size = 0;
+        for (long count : from.readVarints(features, "number of weights")) {
+            size += (int) count;
+        }
+        from.skip(size * (Character.BYTES + Byte.BYTES));
+    }
+
     private void requireValid() {
         if (biases.length > MAX_LABELS) {
             throw new IllegalArgumentException(biases.length + " labels (expected at most " + MAX_LABELS + ")");

@@ -1,0 +1,102 @@
+package org.parasift.classify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.text.ParagraphSplitter;
+
+/** The built-in model is not validated when it is loaded, and its parts are read on first use. Files are read whole. */
+class DeferredPartsTest {
+    private static final byte[] FILE = BuiltIn.read("news.psm", InputStream::readAllBytes);
+
+    /** Reading it in this way validates every section of the built-in model and runs its self-checks. */
+    private static final Model VALIDATED = ModelFile.parse(FILE);
+
+    private static final String ENGLISH = """
+            Peru and Ecuador reopen their border after a dispute over fuel
+            Peru and Ecuador have reopened the bridge at Huaquillas, both foreign ministries said on Monday.
+            Soldiers had closed it eleven days ago, because cheap fuel was being smuggled across the river.
+            Sign up for our newsletter
+            """;
+
+    private static final String GERMAN = """
+            Peru und Ecuador haben die Grenzbrücke wieder geöffnet, teilten beide Außenministerien am Montag mit.
+            Soldaten hatten die Brücke vor elf Tagen gesperrt, weil nachts billiger Treibstoff geschmuggelt wurde.
+            Artikel teilen
+            """;
+
+    private static final List<String> TEXTS =
+            List.of(ENGLISH, GERMAN, ENGLISH.replace('\n', ' '), ENGLISH.replace(" the ", " the\n"));
+
+    @Test
+    void theDeferredPartsAreThoseOfTheValidatedModel() {
+        assertThat(VALIDATED.selfChecks()).isNotEmpty();
+        assertThat(ModelFile.bytes(BuiltIn.newsModel())).isEqualTo(ModelFile.bytes(VALIDATED));
+    }
+
+    /** The texts have enough lines together that the trees are converted to their fast form on the way. */
+    @Test
+    void threadsThatNeedThePartsAtOnceGetTheSamePredictions() {
+        List<List<String>> expected = TEXTS.stream()
+                .map(text -> segments(ParagraphClassifier.of(VALIDATED), text))
+                .toList();
+        ParagraphClassifier deferred = ParagraphClassifier.of(BuiltIn.newsModel());
+        IntStream.range(0, 600).parallel().forEach(i -> {
+            int text = i % TEXTS.size();
+            assertThat(segments(deferred, TEXTS.get(text))).isEqualTo(expected.get(text));
+        });
+    }
+
+    /** Returns the predictions as text, which has every digit of their probabilities. */
+    private static List<String> segments(ParagraphClassifier classifier, String text) {
+        return classifier.classifySegments(ParagraphSplitter.split("a", text)).stream()
+                .map(Verdict::toString)
+                .toList();
+    }
+
+    @Test
+    void aFileWithADamagedOptionalPartIsRefusedWhenItIsRead() {
+        assertThatThrownBy(() -> ModelFile.parse(withDamagedOtherLanguages()))
+                .isInstanceOf(ModelFormatException.class)
+                .hasMessage("section 'XRK1' is unknown to this version");
+    }
+
+    /** Renames the first section inside {@code LANG}, and corrects the checksum. */
+    private static byte[] withDamagedOtherLanguages() {
+        ByteBuffer file = ByteBuffer.wrap(FILE.clone());
+        int section = 12;
+        while (!new String(FILE, section, 4, StandardCharsets.US_ASCII).equals("LANG")) {
+            section += 8 + file.getInt(section + 4);
+        }
+        file.put(section + 8, (byte) 'X');
+        CRC32C sum = new CRC32C();
+        sum.update(file.array(), 0, FILE.length - 4);
+        return file.putInt(FILE.length - 4, (int) sum.getValue()).array();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 99_999, 100_000, 100_001})
+    void aResourceIsReadWholeWhateverLengthItsStreamReports(int reported) throws IOException {
+        byte[] bytes = new byte[100_000];
+        new Random(1).nextBytes(bytes);
+        InputStream in = new ByteArrayInputStream(bytes) {
+            @Override
+            public synchronized int available() {
+                return reported;
+            }
+        };
+        assertThat(BuiltIn.readAll(in)).isEqualTo(bytes);
+    }
+}
