@@ -71,8 +71,9 @@ public final class ContextColumns {
     private float[] inStory = {};
     private float[] notInStory = {};
     private float[] sameShape = {};
-    private double mean;
     private double share;
+    private float meanLogOdds;
+    private float shareLogOdds;
     private double proseShare;
     private int firstProse;
     private int lastProse;
@@ -105,8 +106,9 @@ public final class ContextColumns {
             first[p] = Logistic.of(greatest(p));
             sum += first[p];
         }
-        mean = sum / size;
         share = ownShare();
+        meanLogOdds = (float) logOdds(sum / size);
+        shareLogOdds = (float) logOdds(share);
         findProse();
         if (used.includeAny(STORY_COLUMNS)) {
             page.compareWithStory(isProse, inStory, notInStory);
@@ -175,8 +177,8 @@ public final class ContextColumns {
         into[at++] = (float) scores[p * outputs + 1];
         into[at++] = (float) greatest(p);
         into[at++] = (float) odds[p];
-        into[at++] = (float) logOdds(mean);
-        into[at++] = (float) logOdds(share);
+        into[at++] = meanLogOdds;
+        into[at++] = shareLogOdds;
         into[at++] = size;
         for (int distance = 3; distance > 0; distance--) {
             into[at++] = p < distance ? OUTSIDE : (float) odds[p - distance];

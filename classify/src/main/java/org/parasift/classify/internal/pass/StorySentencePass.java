@@ -3,6 +3,7 @@ package org.parasift.classify.internal.pass;
 import java.util.ArrayList;
 import java.util.List;
 import org.parasift.classify.Basis;
+import org.parasift.classify.Topic;
 import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.segment.ArticleTopic;
@@ -24,7 +25,7 @@ public final class StorySentencePass implements Pass {
 
     public StorySentencePass(TextModelScorer textScorer) {
         this.original = textScorer;
-        this.reduced = new TextModelScorer(textScorer.model());
+        this.reduced = TextModelScorer.forFewParagraphs(textScorer.model());
         this.candidate = new SegmentPrediction(new SegmentScores(reduced));
     }
 
@@ -34,10 +35,13 @@ public final class StorySentencePass implements Pass {
         if (layout == null) {
             return;
         }
+        boolean isOffTopic = table.filteredTopic().status() == Topic.Status.OFF_TOPIC;
         List<Segment> mixed = new ArrayList<>();
         for (int i = 0; i < table.size(); i++) {
             Segment segment = table.get(i);
-            if (segment.canBeRescored() && !storySentence(segment).isEmpty()) {
+            // No score takes a segment below the minimum that its article's topic sets.
+            boolean isAtMinimum = isOffTopic && segment.prediction.isDecidedByTopic();
+            if (segment.canBeRescored() && !isAtMinimum && !storySentence(segment).isEmpty()) {
                 mixed.add(segment);
             }
         }

@@ -66,6 +66,7 @@ public final class ContextScorer implements Scorer.Worker {
     /** Whether the open text has a layout, unlike a standalone text. */
     private boolean isArticle;
 
+    private boolean scoresOnDemand;
     private boolean rescored;
 
     private double[] secondScores = {};
@@ -153,12 +154,20 @@ public final class ContextScorer implements Scorer.Worker {
     }
 
     @Override
+    public void expectFewParagraphs() {
+        scoresOnDemand = true;
+    }
+
+    @Override
     public void score(int paragraph, double[] into) {
         read();
         System.arraycopy(first, paragraph * outputs, into, 0, outputs);
         if (second != null && appliesSecond(paragraph)) {
-            if (!rescored) {
-                scoreSecondStage(second);
+            if (scoresOnDemand) {
+                scoreSecondStage(second, paragraph, paragraph + 1);
+            } else if (!rescored) {
+                scoreSecondStage(second, 0, paragraphs);
+                rescored = true;
             }
             int count = second.outputs();
             into[0] = secondScores[paragraph * count];
@@ -182,11 +191,11 @@ public final class ContextScorer implements Scorer.Worker {
         return contributions.reasons();
     }
 
-    private void scoreSecondStage(Ensemble second) {
+    private void scoreSecondStage(Ensemble second, int from, int to) {
         int each = second.outputs();
-        for (int start = 0; start < paragraphs; start += BitSlicedTrees.ROWS) {
+        for (int start = from; start < to; start += BitSlicedTrees.ROWS) {
             int count = 0;
-            for (int p = start; p < Math.min(paragraphs, start + BitSlicedTrees.ROWS); p++) {
+            for (int p = start; p < Math.min(to, start + BitSlicedTrees.ROWS); p++) {
                 if (appliesSecond(p)) {
                     batched[count] = p;
                     batch[count++] = row(p);
@@ -199,7 +208,6 @@ public final class ContextScorer implements Scorer.Worker {
                 System.arraycopy(secondScratch.scores, i * each, secondScores, batched[i] * each, each);
             }
         }
-        rescored = true;
     }
 
     /**

@@ -19,11 +19,9 @@ public record OutputLayer(List<String> labels, boolean isBinary, Link link, Cali
         return new OutputLayer(labels, true, Link.EITHER, Calibration.NONE);
     }
 
-    /** Writes the probabilities for the log-odds of the second label. */
-    public void apply(double logOdds, double[] probabilities) {
-        probabilities[1] = Logistic.of(logOdds);
-        probabilities[0] = 1 - probabilities[1];
-        calibration.apply(probabilities);
+    /** Returns the probability of the second label for its log-odds. The layer must be binary. */
+    public double probability(double logOdds) {
+        return ((Calibration.Curve) calibration).apply(Logistic.of(logOdds));
     }
 
     /** Writes the probabilities for one score per label. */

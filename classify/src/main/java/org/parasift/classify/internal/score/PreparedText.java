@@ -29,9 +29,13 @@ public final class PreparedText {
     }
 
     /** Opens an article in the form that its layout describes. */
+    @SuppressWarnings("ReferenceEquality") // a layout that changes nothing has the same object
     public void open(Article article, Layout prepared) {
+        boolean isOpen = layout == null && source == prepared.article();
         reset(article, prepared, prepared.article().text().length());
-        page.open(prepared.article(), tokenizer);
+        if (!isOpen) {
+            page.open(prepared.article(), tokenizer);
+        }
     }
 
     /** Opens a text as one paragraph. */

@@ -20,6 +20,9 @@ public interface Scorer {
         /** Starts another text. The layout is null for a single text and for models that read articles as they are. */
         void reset(@Nullable Layout layout);
 
+        /** Declares that only a few paragraphs of each text will be scored, so that batches would waste work. */
+        default void expectFewParagraphs() {}
+
         /** Writes a paragraph's scores. */
         void score(int paragraph, double[] into);
 

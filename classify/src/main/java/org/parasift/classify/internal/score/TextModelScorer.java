@@ -25,6 +25,13 @@ public final class TextModelScorer implements SegmentScorer {
                 new ScoredParagraph(text, model.extractor(), model.scorer().outputs());
     }
 
+    /** Creates a scorer that is faster if only a few paragraphs of each text are scored. */
+    public static TextModelScorer forFewParagraphs(TextModel model) {
+        TextModelScorer scorer = new TextModelScorer(model);
+        scorer.worker.expectFewParagraphs();
+        return scorer;
+    }
+
     /** Returns the model. */
     public TextModel model() {
         return model;

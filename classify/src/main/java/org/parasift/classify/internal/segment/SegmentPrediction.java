@@ -37,14 +37,11 @@ public final class SegmentPrediction {
         decidedByTopic = false;
         OutputLayer outputLayer = scores.scorer().outputLayer();
         if (outputLayer.isBinary()) {
-            double own = scores.logOdds();
-            outputLayer.apply(own, probabilities);
-            ownSpamProbability = probabilities[1];
             double minimum = topic.minimumScore(scores);
-            if (minimum >= own) {
-                decidedByTopic = true;
-                outputLayer.apply(minimum, probabilities);
-            }
+            decidedByTopic = minimum >= scores.logOdds();
+            ownSpamProbability = scores.probability();
+            probabilities[1] = decidedByTopic ? outputLayer.probability(minimum) : ownSpamProbability;
+            probabilities[0] = 1 - probabilities[1];
         } else {
             outputLayer.apply(scores.values(), probabilities);
         }

@@ -12,6 +12,9 @@ public final class SegmentScores {
     private int index;
     private boolean knowsFeatures;
 
+    /** Caches {@link #probability}; NaN until it is computed. */
+    private double probability = Double.NaN;
+
     /** Creates room for the scores of a text model, or of any scorer with fewer outputs. */
     public SegmentScores(TextModelScorer scorer) {
         this.values = new double[scorer.model().scorer().outputs()];
@@ -22,6 +25,7 @@ public final class SegmentScores {
     public void compute(SegmentScorer newScorer, int newIndex) {
         scorer = newScorer;
         index = newIndex;
+        probability = Double.NaN;
         knowsFeatures = newScorer.score(newIndex, values);
     }
 
@@ -53,6 +57,14 @@ public final class SegmentScores {
     /** Returns the log-odds of the second label in a binary model: the greatest of the segment's own scores. */
     public double logOdds() {
         return values[decidingOutput()];
+    }
+
+    /** Returns the calibrated probability for {@link #logOdds}. */
+    double probability() {
+        if (Double.isNaN(probability)) {
+            probability = scorer.outputLayer().probability(logOdds());
+        }
+        return probability;
     }
 
     /** Returns the index of {@link #logOdds}. */

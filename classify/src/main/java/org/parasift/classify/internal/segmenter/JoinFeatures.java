@@ -1,8 +1,8 @@
 package org.parasift.classify.internal.segmenter;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.text.LineEnds;
 import org.parasift.classify.internal.text.TextLines;
@@ -85,24 +85,31 @@ public final class JoinFeatures {
      * mid-sentence. A complete sentence continues only in wrapped text.
      */
     public static int[] candidates(TextLines lines) {
-        boolean isBroken = IntStream.range(1, lines.size()).anyMatch(line -> LineEnds.resumes(lines.text(line)));
+        boolean isBroken = false;
+        for (int line = 1; line < lines.size() && !isBroken; line++) {
+            isBroken = LineEnds.resumes(lines.text(line));
+        }
         boolean isWrapped = isBroken && lines.columnWidth() > 0;
-        return IntStream.range(0, lines.size() - 1)
-                .filter(lines::canJoin)
-                .filter(line -> isWrapped || (isBroken ? !isBetweenSentences(lines, line) : isNearOpenEnd(lines, line)))
-                .toArray();
+        int[] candidates = new int[lines.size()];
+        int count = 0;
+        boolean followsOpenEnd = false;
+        for (int line = 0; line + 1 < lines.size(); line++) {
+            // A line that ends with a word such as "the" is often followed by a link, which then continues too.
+            boolean endsOpen = !isBroken && LineEnds.endsOpen(lines.text(line));
+            boolean mayContinue =
+                    isWrapped || endsOpen || ((isBroken || followsOpenEnd) && !isBetweenSentences(lines, line));
+            if (mayContinue && lines.canJoin(line)) {
+                candidates[count++] = line;
+            }
+            followsOpenEnd = endsOpen;
+        }
+        return Arrays.copyOf(candidates, count);
     }
 
     private static boolean isBetweenSentences(TextLines lines, int line) {
         String text = lines.text(line);
         String next = lines.text(line + 1);
         return LineEnds.endsSentence(text, next) && !LineEnds.endsWithAbbreviation(text) && !LineEnds.resumes(next);
-    }
-
-    /** Tests for a line that ends with a word such as "the", or for the link that follows such a line. */
-    private static boolean isNearOpenEnd(TextLines lines, int line) {
-        return LineEnds.endsOpen(lines.text(line))
-                || (LineEnds.endsOpen(lines.text(line - 1)) && !isBetweenSentences(lines, line));
     }
 
     /** Returns the features of the break after a line. */

@@ -64,19 +64,23 @@ public final class LineDivider {
             pieces.addAll(divide(article.text(), Piece.of(line), scopes.apply(line.index())));
         }
         words.release();
-        return new DividedArticle(article, pieces).withLittleContext();
+        return pieces.size() == article.paragraphs().size()
+                ? new DividedArticle(article, List.of())
+                : new DividedArticle(article, pieces).withLittleContext();
     }
 
     private List<Piece> divide(String text, Piece whole, Scope scope) {
         boolean isFlattened = whole.length() >= FLATTENED_PASSAGE
                 || (whole.length() >= FLATTENED_ARTICLE && 2L * whole.length() >= text.length());
-        if (scope == Scope.NONE || (scope == Scope.FLATTENED && !isFlattened)) {
-            return List.of(whole);
-        }
-        if (containsLineEnd(text, whole)) {
+        boolean mayHaveAttached = scope == Scope.ATTACHED && whole.length() > SHORTEST_STORY;
+        if (scope == Scope.NONE || !(isFlattened || mayHaveAttached)) {
             return List.of(whole);
         }
         words.open(text, whole.start(), whole.end());
+        // A paragraph has line breaks only if the caller wants its lines to be classified as one.
+        if (words.hasLineBreak()) {
+            return List.of(whole);
+        }
         if (isFlattened) {
             return isOtherLanguage(text, whole)
                     ? atSentenceEnds(text, whole)
@@ -85,16 +89,6 @@ public final class LineDivider {
         return hasAttachedBoilerplate(text, whole)
                 ? atPredictedBreaks(text, whole, Piece.Kind.ATTACHED)
                 : List.of(whole);
-    }
-
-    /** A paragraph has line breaks only if the caller wants its lines to be classified as one. */
-    private static boolean containsLineEnd(String text, Piece line) {
-        for (int i = line.start(); i < line.end(); i++) {
-            if (text.charAt(i) == '\n' || text.charAt(i) == '\r') {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean isOtherLanguage(String text, Piece whole) {

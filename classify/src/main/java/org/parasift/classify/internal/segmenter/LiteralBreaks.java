@@ -19,12 +19,14 @@ final class LiteralBreaks {
 
     private LiteralBreaks() {}
 
-    /** Returns the pieces of an article whose selected lines are divided at their markers. */
+    /** Returns the pieces of an article whose selected lines are divided at their markers; none if it has no markers. */
     static List<Piece> pieces(Article article, IntPredicate selected) {
-        boolean used = areUsedIn(article);
+        if (!areUsedIn(article)) {
+            return List.of();
+        }
         List<Piece> pieces = new ArrayList<>(article.paragraphs().size());
         for (Paragraph line : article.paragraphs()) {
-            pieces.addAll(used && selected.test(line.index()) ? split(article.text(), line) : List.of(Piece.of(line)));
+            pieces.addAll(selected.test(line.index()) ? split(article.text(), line) : List.of(Piece.of(line)));
         }
         return pieces;
     }

@@ -31,8 +31,12 @@ public final class SentenceBoundaries {
             return false;
         }
         String ending = text.substring(Math.max(0, end - ENDING), end);
-        return !LineEnds.endsWithAbbreviation(ending)
-                && LONG_ABBREVIATIONS.stream().noneMatch(ending::endsWith);
+        for (String abbreviation : LONG_ABBREVIATIONS) {
+            if (ending.endsWith(abbreviation)) {
+                return false;
+            }
+        }
+        return !LineEnds.endsWithAbbreviation(ending);
     }
 
     /**

@@ -34,6 +34,8 @@ public final class Words {
     /** Whether the next straight quote closes a quotation. */
     private boolean quoted;
 
+    private boolean hasLineBreak;
+
     /** The number of sentence ends that are followed by no space, by one space and by more. */
     private final int[] sentenceGaps = new int[3];
 
@@ -42,12 +44,15 @@ public final class Words {
         text = newText;
         size = 0;
         quoted = false;
+        hasLineBreak = false;
         Arrays.fill(sentenceGaps, 0);
         int sentenceStart = 0;
         int linkEnd = from;
         int at = from;
         while (at < to) {
-            if (Chars.isSpace(text.charAt(at))) {
+            char first = text.charAt(at);
+            if (Chars.isSpace(first)) {
+                hasLineBreak |= first == '\n' || first == '\r';
                 at++;
                 continue;
             }
@@ -58,7 +63,7 @@ public final class Words {
             if (size > 0 && sentenceStart == size) {
                 sentenceGaps[spacesBefore(size)]++;
             }
-            if (text.charAt(at) == '[' || text.charAt(at) == '*' || text.charAt(at) == '!') {
+            if (first == '[' || first == '*' || first == '!') {
                 linkEnd = Math.max(linkEnd, linkEnd(at, to));
             }
             at = readWord(at, to);
@@ -194,6 +199,11 @@ public final class Words {
     /** Returns the number of words. */
     public int size() {
         return size;
+    }
+
+    /** Returns whether the range contains a line feed or a carriage return. */
+    boolean hasLineBreak() {
+        return hasLineBreak;
     }
 
     /** Returns the offset of a word in the text. */

@@ -27,6 +27,9 @@ public final class LineEnds {
 
     /** Tests for a final comma, a divided word or a word such as "the". */
     public static boolean endsOpen(String line) {
+        if (line.endsWith(".")) {
+            return false;
+        }
         int space = line.lastIndexOf(' ');
         return space > 0
                 && (",(“".indexOf(line.charAt(line.length() - 1)) >= 0

@@ -16,7 +16,10 @@ final class LineGroups {
     private static final Pattern UNDERLINE = Pattern.compile("={3,}+|-{3,}+");
     private static final Pattern PAGE_NUMBER =
             Pattern.compile("(?i)page \\d{1,4}( ?(of|/) ?\\d{1,4})?|[-–] ?\\d{1,4} ?[-–]");
-    private static final Pattern CELL_BORDER = Pattern.compile("\\||\\t|(?<=[^.!?:\"” ])  ++");
+
+    /** Several spaces after one of these do not separate cells. */
+    private static final String BEFORE_WIDE_SPACE = ".!?:\"” ";
+
     private static final int LONGEST_HEADING = 200;
     private static final int LONGEST_ROW = 400;
 
@@ -65,10 +68,24 @@ final class LineGroups {
         }
     }
 
+    /** Counts the bars, tabs and runs of spaces that may separate cells. */
     private static int borders(String line) {
-        boolean possible = line.length() <= LONGEST_ROW
-                && (line.indexOf('|') >= 0 || line.indexOf('\t') >= 0 || line.contains("  "));
-        return possible ? (int) CELL_BORDER.matcher(line).results().count() : 0;
+        if (line.length() > LONGEST_ROW) {
+            return 0;
+        }
+        int borders = count(line, '|') + count(line, '\t');
+        for (int at = line.indexOf("  ", 1); at >= 0; at = line.indexOf("  ", at + 2)) {
+            borders += BEFORE_WIDE_SPACE.indexOf(line.charAt(at - 1)) < 0 ? 1 : 0;
+        }
+        return borders;
+    }
+
+    private static int count(String line, char c) {
+        int count = 0;
+        for (int at = line.indexOf(c); at >= 0; at = line.indexOf(c, at + 1)) {
+            count++;
+        }
+        return count;
     }
 
     /** Distinguishes a table of two columns from headlines followed by the name of their site. */
@@ -102,7 +119,7 @@ final class LineGroups {
         Set<String> beside = new HashSet<>();
         Set<String> skipped = new HashSet<>();
         for (int i = 0; i < lines.length; i++) {
-            if (lines[i].length() < 20 && PAGE_NUMBER.matcher(lines[i]).matches()) {
+            if (isPageNumber(lines[i])) {
                 skipped.add(lines[i]);
                 beside.addAll(Arrays.asList(lines).subList(Math.max(0, i - 2), Math.min(lines.length, i + 3)));
             }
@@ -119,6 +136,10 @@ final class LineGroups {
         return IntStream.range(0, lines.length)
                 .filter(i -> !skipped.contains(lines[i]))
                 .toArray();
+    }
+
+    private static boolean isPageNumber(String line) {
+        return line.length() < 20 && !line.isEmpty() && "Pp-–".indexOf(line.charAt(0)) >= 0 && PAGE_NUMBER.matcher(line).matches();
     }
 
     private void joinSentences(Article marked, LineJoiner joiner) {

@@ -54,9 +54,12 @@ final class LinePatterns {
 
     private static final Pattern LEADS_AWAY =
             Pattern.compile("(?i)(?:(?:read|learn) more|continue reading|click here|also read)\\b.{9,}[^:]");
+    private static final List<String> LEADS_AWAY_OPENINGS = phrases("read, learn, continue, click, also");
 
     private static final Pattern PICTURE = Pattern.compile("(?i)(?:(?:photo |image )?courtesy (?:of|by)"
             + "|(?:photos?|photo illustration|illustration|graphic|video|a post shared) by) .+");
+    private static final List<String> PICTURE_OPENINGS =
+            phrases("photo, image, courtesy, illustration, graphic, video, a post");
 
     private static final Pattern NOTE = Pattern.compile("(?i)(?:editor['’]?s?['’]? note"
             + "|(?:correction|clarification)(?= ?[,(:–—-]|$)"
@@ -64,16 +67,18 @@ final class LinePatterns {
             + "|this (?:story|article|post|piece|report|essay|interview|column|leader)\\b.{0,60}"
             + "\\b(?:updated|corrected|amended|edited|(?:first|originally) (?:published|appeared)))\\b");
 
-    private static final String AGENCY =
-            "(?:AP|AFP|Reuters|Getty(?: Images)?|EPA(?:-EFE)?|Shutterstock|Associated Press"
-                    + "|Bloomberg|Xinhua|Anadolu|iStock|Wikimedia Commons|UPI)";
-
-    private static final Pattern CREDIT = Pattern.compile("\\(?[^.:(]{2,50}(?:[ /][Vv]ia |/)" + AGENCY + "\\)?");
-
-    private static final Pattern CAPTION =
-            Pattern.compile("[\\w.,)”] (?:Photograph|Photo|Image|Picture|Credit|Photo by): ?[^.:]{3,60}$"
-                    + "|[a-z.)] [^.]{3,40}/" + AGENCY + "$");
-
+    private static final List<String> NOTE_OPENINGS = phrases("editor, correction, clarification, an earlier, this");
+    private static final List<String> AGENCIES = phrases("""
+            AP, AFP, Reuters, Getty, Getty Images, EPA, EPA-EFE, Shutterstock, Associated Press, Bloomberg, Xinhua,
+            Anadolu, iStock, Wikimedia Commons, UPI""");
+    private static final String AGENCY = "(?:" + String.join("|", AGENCIES) + ")";
+    private static final GuardedPattern CREDIT =
+            new GuardedPattern("\\(?[^.:(]{2,50}(?:[ /][Vv]ia |/)" + AGENCY + "\\)?", AGENCIES);
+    private static final List<String> CAPTION_LABELS = phrases("Photograph:, Photo:, Image:, Picture:, Credit:, Photo by:");
+    private static final GuardedPattern LABELLED_CAPTION =
+            new GuardedPattern("[\\w.,)”] (?:" + String.join("|", CAPTION_LABELS) + ") ?[^.:]{3,60}$", CAPTION_LABELS);
+    private static final GuardedPattern AGENCY_CAPTION =
+            new GuardedPattern("[a-z.)] [^.]{3,40}/" + AGENCY + "$", AGENCIES);
     private static final Pattern AUTHOR = Pattern.compile("(?:\\p{Lu}[\\p{L}’'.-]+ ){2,4}(?:is|was|has been)"
             + " (?:an? |the |CEO|founder|director|editor|chair|president|co-founder|professor).{0,90}"
             + "\\b(?:reporter|correspondent|journalist|editor|columnist|fellow|professor|lecturer|writer|author|analyst|researcher"
@@ -81,7 +86,7 @@ final class LinePatterns {
 
     private static final Pattern POST_DATE =
             Pattern.compile("[-–—] .{2,60}\\(@\\w+\\) (?:on )?[A-Z][a-z]+ \\d+, \\d{4}$");
-    private static final Pattern POST_ADDRESS = Pattern.compile("(?:pic\\.twitter\\.com|https?://t\\.co)/\\w+\\W*$");
+    private static final GuardedPattern POST_ADDRESS = new GuardedPattern("(?:pic\\.twitter\\.com|https?://t\\.co)/\\w+\\W*$", List.of("twitter.com/", "t.co/"));
     private static final Pattern NUMBER = Pattern.compile("(?:#?\\d{1,2}[.):]|\\(\\d{1,2}\\)) \\S.{8,}");
     private static final Pattern NO_SUBHEADING = Pattern.compile("[|/>©:]|(?:\\S+ +){5}");
     private static final Pattern CAPITALS = Pattern.compile("[A-Z]{3}");
@@ -121,25 +126,34 @@ final class LinePatterns {
         } else if (form != null) {
             return form;
         }
-        return switch (Character.toLowerCase(line.charAt(0))) { // no pattern is tried that cannot match
-            case 'r', 'l' -> leadsAway(line) ? LineForm.POINTER : null;
-            case 'p', 'i', 'g', 'v' -> isPicture(line) ? LineForm.CREDIT : null;
-            case 'e', 't' -> NOTE.matcher(line).lookingAt() ? LineForm.NOTE : null;
-            case 'c', 'a' ->
-                leadsAway(line)
-                        ? LineForm.POINTER
-                        : isPicture(line) ? LineForm.CREDIT : NOTE.matcher(line).lookingAt() ? LineForm.NOTE : null;
-            case '>' -> line.startsWith(">>") && isHeadline ? LineForm.POINTER : null;
-            default -> null;
-        };
+        if (line.startsWith(">>")) {
+            return isHeadline ? LineForm.POINTER : null;
+        } else if (leadsAway(line)) {
+            return LineForm.POINTER;
+        } else if (isPicture(line)) {
+            return LineForm.CREDIT;
+        }
+        return opensWithAny(line, NOTE_OPENINGS) && NOTE.matcher(line).lookingAt() ? LineForm.NOTE : null;
     }
 
     private static boolean leadsAway(String line) {
-        return line.length() < LONGEST_HEADLINE && LEADS_AWAY.matcher(line).matches();
+        return line.length() < LONGEST_HEADLINE && opensWithAny(line, LEADS_AWAY_OPENINGS) && LEADS_AWAY.matcher(line).matches();
     }
 
     private static boolean isPicture(String line) {
-        return line.length() < LONGEST_CREDIT && PICTURE.matcher(line).matches();
+        return line.length() < LONGEST_CREDIT && opensWithAny(line, PICTURE_OPENINGS) && PICTURE.matcher(line).matches();
+    }
+
+    /** Ignores case. This rejects most lines before the slower pattern is tried. */
+    private static boolean opensWithAny(String line, List<String> openings) {
+        int first = line.charAt(0) | 0x20;
+        for (int i = 0; i < openings.size(); i++) {
+            String opening = openings.get(i);
+            if (first == opening.charAt(0) && line.regionMatches(true, 0, opening, 0, opening.length())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static @Nullable LineForm byEnd(String line) {
@@ -154,16 +168,20 @@ final class LinePatterns {
             return LineForm.POST;
         } else if (length < SHORTEST_PROSE
                 && (line.indexOf('/') > 0 || line.contains("ia "))
-                && CREDIT.matcher(line).matches()) {
+                && CREDIT.matches(line)) {
             return LineForm.CREDIT;
         }
         String end = line.substring(Math.max(0, length - SHORTEST_PROSE));
         if (end.indexOf('/') < 0 && end.indexOf(':') < 0) {
             return null;
-        } else if (POST_ADDRESS.matcher(end).find()) {
+        } else if (POST_ADDRESS.isFoundIn(end)) {
             return LineForm.POST;
         }
-        return length > LONGEST_SUBHEADING && CAPTION.matcher(end).find() ? LineForm.CAPTION : null;
+        return length > LONGEST_SUBHEADING && isCaptionEnd(end) ? LineForm.CAPTION : null;
+    }
+
+    private static boolean isCaptionEnd(String end) {
+        return LABELLED_CAPTION.isFoundIn(end) || (end.indexOf('/') >= 0 && AGENCY_CAPTION.isFoundIn(end));
     }
 
     /** Returns the offset of the colon or bar that ends a line's label, or -1. */
@@ -190,7 +208,9 @@ final class LinePatterns {
 
     /** Tests for an author's biography, which is boilerplate only at the end of an article. */
     static boolean isAuthor(String line) {
-        return AUTHOR.matcher(line).lookingAt() && !line.contains(" said");
+        int secondWord = line.indexOf(' ') + 1;
+        boolean mayOpenWithName = secondWord > 0 && secondWord < line.length() && !Chars.isLower(line.charAt(secondWord));
+        return mayOpenWithName && AUTHOR.matcher(line).lookingAt() && !line.contains(" said");
     }
 
     /** Tests whether a line is short enough for a list of headlines. */
