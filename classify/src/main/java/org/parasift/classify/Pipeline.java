@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.RuleBasedDetector;
+import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.Generation;
@@ -57,7 +58,7 @@ final class Pipeline {
         compiled = new CompiledModel(
                 text,
                 news ? Optional.of(languageDetector(parts, extractor)) : Optional.empty(),
-                Optional.ofNullable(parts.otherLanguages()).map(Supplier::get).map(MarkupModel::blocks),
+                Optional.ofNullable(parts.otherLanguages()).map(Pipeline::blocks),
                 topic.map(filter -> filter.model().classifier()),
                 topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
                 metadata.policy(),
@@ -65,6 +66,10 @@ final class Pipeline {
                 parts.omitted(),
                 parts.templates().index(),
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
+    }
+
+    private static Supplier<BlockModel> blocks(Supplier<MarkupModel> model) {
+        return () -> model.get().blocks();
     }
 
     private static LanguageDetector languageDetector(ModelParts parts, FeatureExtractor extractor) {

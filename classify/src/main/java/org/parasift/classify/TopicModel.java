@@ -109,7 +109,7 @@ public final class TopicModel {
      */
     public TopicModel withSubwords(SubwordWeights second, String language, Map<String, Double> margins) {
         return new TopicModel(
-                name, classifier.with(new SubwordModel(second.folded(), language, new TreeMap<>(margins))), identifier);
+                name, classifier.with(new SubwordModel(second::folded, language, new TreeMap<>(margins))), identifier);
     }
 
     /** {@return the sorted codes of the languages that the topic filter checks with this model, such as {@code en}} */
@@ -168,7 +168,7 @@ public final class TopicModel {
         }
         return new TopicModel(
                 name,
-                classifier.with(new SubwordModel(subwords.weights(), subwords.wordLanguage(), new TreeMap<>())),
+                classifier.with(new SubwordModel(subwords.source(), subwords.wordLanguage(), new TreeMap<>())),
                 identifier);
     }
 

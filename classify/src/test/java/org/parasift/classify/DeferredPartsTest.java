@@ -15,6 +15,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.parasift.classify.internal.format.ModelContainer;
 import org.parasift.text.ParagraphSplitter;
 
 /** The built-in model is not validated when it is loaded, and its parts are read on first use. Files are read whole. */
@@ -64,6 +65,16 @@ class DeferredPartsTest {
         return classifier.classifySegments(ParagraphSplitter.split("a", text)).stream()
                 .map(Verdict::toString)
                 .toList();
+    }
+
+    @Test
+    void anEnglishArticleDoesNotReadTheModelForOtherLanguages() {
+        Model model = ModelSections.readTrusted(ModelContainer.open(withDamagedOtherLanguages()));
+        ParagraphClassifier classifier = ParagraphClassifier.of(model.anySubject());
+
+        assertThat(model.cleansOtherLanguages()).isTrue();
+        assertThat(segments(classifier, ENGLISH)).hasSize(4);
+        assertThatThrownBy(() -> segments(classifier, GERMAN)).isInstanceOf(ModelFormatException.class);
     }
 
     @Test

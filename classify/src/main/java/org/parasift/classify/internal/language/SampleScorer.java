@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.language;
 
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.multilabel.SparseWeights;
@@ -12,22 +13,28 @@ import org.parasift.features.Page;
 /** Linear classifiers over the n-grams of a short text. Immutable and thread-safe. */
 public final class SampleScorer {
     private final FeatureExtractor extractor;
-    private final SparseWeights weights;
+    private final int outputs;
+    private final Supplier<SparseWeights> weights;
 
     /** Creates a scorer for weights that were trained on a recipe without learned tables. */
     public SampleScorer(FeatureRecipe recipe, SparseWeights weights) {
+        this(recipe, weights.labels(), () -> weights);
+    }
+
+    private SampleScorer(FeatureRecipe recipe, int outputs, Supplier<SparseWeights> weights) {
         this.extractor = recipe.compile();
+        this.outputs = outputs;
         this.weights = weights;
     }
 
     int outputs() {
-        return weights.labels();
+        return outputs;
     }
 
     /** Writes the scores of the text that is open in a page. */
     void score(Page page, FeatureVector scratch, double[] into) {
         extractor.bags(page, 0, scratch);
-        weights.score(scratch, into);
+        weights.get().score(scratch, into);
     }
 
     /** Returns the index of the highest score other than the excluded one. */
@@ -43,10 +50,12 @@ public final class SampleScorer {
 
     void write(ModelWriter to) throws IOException {
         to.writeText(extractor.recipe().toString());
-        weights.write(to);
+        weights.get().write(to);
     }
 
     static SampleScorer read(ModelReader from) {
-        return new SampleScorer(FeatureRecipe.parse(from.readText("recipe")), SparseWeights.read(from));
+        FeatureRecipe recipe = FeatureRecipe.parse(from.readText("recipe"));
+        int outputs = SparseWeights.peekLabels(from);
+        return new SampleScorer(recipe, outputs, from.defer(SparseWeights::skip, SparseWeights::read));
     }
 }

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pass;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.Basis;
@@ -28,13 +29,15 @@ public final class ScoringPass implements Pass {
     private static final int LONG = 60;
 
     private final TextModelScorer textScorer;
-    private final Optional<BlockModel> languageNeutral;
+    private final Optional<Supplier<BlockModel>> languageNeutral;
     private final Optional<EnglishCheck> englishCheck;
     private final UnknownLanguageScorer unknownLanguage;
 
     /** Creates the pass; without a language-neutral model, text in other languages gets even odds. */
     public ScoringPass(
-            TextModelScorer textScorer, Optional<BlockModel> languageNeutral, Optional<LanguageDetector> language) {
+            TextModelScorer textScorer,
+            Optional<Supplier<BlockModel>> languageNeutral,
+            Optional<LanguageDetector> language) {
         this.englishCheck = language.map(LanguageDetector::englishCheck);
         this.textScorer = textScorer;
         this.languageNeutral = languageNeutral;
@@ -70,7 +73,7 @@ public final class ScoringPass implements Pass {
 
     /** Without prose, the language-neutral model cannot locate a story. */
     private SegmentScorer scorerFor(PageTree page) {
-        BlockScores lines = new BlockScores(languageNeutral.orElseThrow(), page);
+        BlockScores lines = new BlockScores(languageNeutral.orElseThrow().get(), page);
         return lines.hasProse() ? new LanguageNeutralScorer(lines, unknownLanguage.outputLayer()) : unknownLanguage;
     }
 

@@ -2,6 +2,7 @@ package org.parasift.classify.internal.pipeline;
 
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.internal.language.LanguageDetector;
@@ -28,7 +29,7 @@ import org.parasift.classify.internal.topic.TopicClassifier;
 public record CompiledModel(
         TextModel text,
         Optional<LanguageDetector> language,
-        Optional<BlockModel> languageNeutral,
+        Optional<Supplier<BlockModel>> languageNeutral,
         Optional<TopicClassifier> topic,
         boolean filtersTopic,
         DecisionPolicy policy,

@@ -1,23 +1,42 @@
 package org.parasift.classify.internal.segmenter;
 
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.parasift.classify.internal.format.ModelReader;
+import org.parasift.classify.internal.format.WeightSections;
 import org.parasift.classify.internal.weights.LinearWeights;
 
-/**
- * Scores gaps with three logistic regressions over the same {@link GapFeatures}. Immutable and thread-safe.
- *
- * @param weights one column per component of {@link Gap}
- */
-public record GapModel(LinearWeights weights) {
+/** Scores gaps with three logistic regressions over the same {@link GapFeatures}. Immutable and thread-safe. */
+public final class GapModel {
     private static final int OUTPUTS = 3;
 
     /** The value of each feature, which gives their vector unit length. */
     private static final double VALUE = 1 / Math.sqrt(GapFeatures.COUNT);
 
-    public GapModel {
+    private final Supplier<LinearWeights> weights;
+
+    /** Creates a model from weights with one column per component of {@link Gap}. */
+    public GapModel(LinearWeights weights) {
+        requireOutputs(weights);
+        this.weights = () -> weights;
+    }
+
+    GapModel(ModelReader from) {
+        this.weights = from.defer(
+                WeightSections::skipWeights, in -> requireOutputs(WeightSections.readWeights(in, Optional.empty())));
+    }
+
+    private static LinearWeights requireOutputs(LinearWeights weights) {
         if (weights.outputs() != OUTPUTS) {
             throw new IllegalArgumentException(
                     "gap model with " + weights.outputs() + " outputs (expected " + OUTPUTS + ")");
         }
+        return weights;
+    }
+
+    /** Returns the weights, with one column per component of {@link Gap}. */
+    public LinearWeights weights() {
+        return weights.get();
     }
 
     /** Creates a scorer for one thread. */
@@ -27,18 +46,17 @@ public record GapModel(LinearWeights weights) {
 
     /** Scores the gaps of one line at a time. Owned by one thread. */
     public static final class Scorer {
-        private final LinearWeights weights;
-        private final double[] biases;
+        private final Supplier<LinearWeights> source;
         private final long[] keys = new long[GapFeatures.COUNT];
         final Words words = new Words();
 
-        private Scorer(LinearWeights weights) {
-            this.weights = weights;
-            this.biases = weights.biases();
+        private Scorer(Supplier<LinearWeights> source) {
+            this.source = source;
         }
 
         /** Scores the gap before one of the {@link #words}. */
         Gap before(int word) {
+            LinearWeights weights = source.get();
             GapFeatures.keys(words, word, keys);
             double lineBreak = 0;
             double opens = 0;
@@ -49,8 +67,9 @@ public record GapModel(LinearWeights weights) {
                 opens += weights.weight(row, 1);
                 closes += weights.weight(row, 2);
             }
-            return new Gap((float) (biases[0] + VALUE * lineBreak), (float) (biases[1] + VALUE * opens), (float)
-                    (biases[2] + VALUE * closes));
+            return new Gap(
+                    (float) (weights.bias(0) + VALUE * lineBreak), (float) (weights.bias(1) + VALUE * opens), (float)
+                            (weights.bias(2) + VALUE * closes));
         }
 
         /** Scores the break between two texts as if it were a space. */

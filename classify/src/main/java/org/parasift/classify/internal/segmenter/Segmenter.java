@@ -73,9 +73,9 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
         }
     }
 
-    /** Writes the contents of the section. */
+    /** Writes the contents of the section. Compressed gap weights would save 0.1 MB, but take 15 ms longer to read. */
     public void write(ModelWriter to) throws IOException {
-        WeightSections.writeWeights(gaps.weights(), Optional.empty(), true, to);
+        WeightSections.writeWeights(gaps.weights(), Optional.empty(), false, to);
         to.writeDouble(margins.sentence);
         to.writeDouble(margins.unpunctuated);
         to.writeDouble(margins.removal);
@@ -91,14 +91,14 @@ public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble
     /** Reads the contents of the section. */
     public static Segmenter read(ModelReader from) {
         return new Segmenter(
-                new GapModel(WeightSections.readWeights(from, Optional.empty())),
+                new GapModel(from),
                 new Margins(
                         from.readDouble("margin"),
                         from.readDouble("margin"),
                         from.readDouble("margin"),
                         from.readDouble("margin")),
-                new Ensemble(TreeSection.read(from)),
-                new Ensemble(TreeSection.read(from)),
+                TreeSection.readEnsemble(from),
+                TreeSection.readEnsemble(from),
                 new Thresholds(
                         from.readDouble("threshold"),
                         from.readDouble("threshold"),

@@ -117,6 +117,11 @@ public final class FoldedSubwords {
         to.write(levels);
     }
 
+    static void skip(ModelReader from) {
+        int subwords = WeightSections.skipIdf(from);
+        from.skip(Byte.BYTES + Float.BYTES + subwords);
+    }
+
     static FoldedSubwords read(ModelReader from) {
         Idf lengths = WeightSections.readIdf(from);
         return new FoldedSubwords(

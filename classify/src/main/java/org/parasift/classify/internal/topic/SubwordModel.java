@@ -6,14 +6,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 
 /**
  * The multilingual part of a topic model. The word model also applies in {@code wordLanguage}. Each other
  * supported language has a margin that is added to the log-odds.
+ *
+ * @param source supplies the weights, which the built-in model reads on first use
  */
-public record SubwordModel(FoldedSubwords weights, String wordLanguage, SortedMap<String, Double> margins) {
+public record SubwordModel(Supplier<FoldedSubwords> source, String wordLanguage, SortedMap<String, Double> margins) {
     public SubwordModel {
         margins = Collections.unmodifiableSortedMap(new TreeMap<>(margins));
         for (double margin : margins.values()) {
@@ -21,6 +24,10 @@ public record SubwordModel(FoldedSubwords weights, String wordLanguage, SortedMa
                 throw new IllegalArgumentException("language margin " + margin + " (expected a finite number)");
             }
         }
+    }
+
+    public FoldedSubwords weights() {
+        return source.get();
     }
 
     public boolean supports(String language) {
@@ -45,13 +52,13 @@ public record SubwordModel(FoldedSubwords weights, String wordLanguage, SortedMa
     }
 
     public void write(ModelWriter to) throws IOException {
-        weights.write(to);
+        weights().write(to);
         to.writeText(wordLanguage);
         to.writeMap(margins, to::writeText, to::writeDouble);
     }
 
     public static SubwordModel read(ModelReader from) {
-        FoldedSubwords weights = FoldedSubwords.read(from);
+        Supplier<FoldedSubwords> weights = from.defer(FoldedSubwords::skip, FoldedSubwords::read);
         String wordLanguage = from.readText("topic language");
         SortedMap<String, Double> margins = from.readMap(
                 12, "topic languages", () -> from.readText("topic language"), () -> from.readDouble("language margin"));
