@@ -41,7 +41,9 @@ public final class StorySentencePass implements Pass {
             Segment segment = table.get(i);
             // No score takes a segment below the minimum that its article's topic sets.
             boolean isAtMinimum = isOffTopic && segment.prediction.isDecidedByTopic();
-            if (segment.canBeRescored() && !isAtMinimum && !storySentence(segment).isEmpty()) {
+            if (segment.canBeRescored()
+                    && !isAtMinimum
+                    && !storySentence(segment).isEmpty()) {
                 mixed.add(segment);
             }
         }

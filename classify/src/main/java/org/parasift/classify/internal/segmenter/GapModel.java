@@ -48,6 +48,7 @@ public final class GapModel {
     public static final class Scorer {
         private final Supplier<LinearWeights> source;
         private final long[] keys = new long[GapFeatures.COUNT];
+        private final long[] rows = new long[GapFeatures.COUNT];
         final Words words = new Words();
 
         private Scorer(Supplier<LinearWeights> source) {
@@ -61,8 +62,9 @@ public final class GapModel {
             double lineBreak = 0;
             double opens = 0;
             double closes = 0;
-            for (long key : keys) {
-                int row = weights.table().row(key);
+            weights.table().rows(keys, rows);
+            for (long found : rows) {
+                int row = (int) found;
                 lineBreak += weights.weight(row, 0);
                 opens += weights.weight(row, 1);
                 closes += weights.weight(row, 2);

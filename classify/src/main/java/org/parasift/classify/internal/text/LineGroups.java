@@ -139,7 +139,10 @@ final class LineGroups {
     }
 
     private static boolean isPageNumber(String line) {
-        return line.length() < 20 && !line.isEmpty() && "Pp-–".indexOf(line.charAt(0)) >= 0 && PAGE_NUMBER.matcher(line).matches();
+        return line.length() < 20
+                && !line.isEmpty()
+                && "Pp-–".indexOf(line.charAt(0)) >= 0
+                && PAGE_NUMBER.matcher(line).matches();
     }
 
     private void joinSentences(Article marked, LineJoiner joiner) {

@@ -74,7 +74,8 @@ final class LinePatterns {
     private static final String AGENCY = "(?:" + String.join("|", AGENCIES) + ")";
     private static final GuardedPattern CREDIT =
             new GuardedPattern("\\(?[^.:(]{2,50}(?:[ /][Vv]ia |/)" + AGENCY + "\\)?", AGENCIES);
-    private static final List<String> CAPTION_LABELS = phrases("Photograph:, Photo:, Image:, Picture:, Credit:, Photo by:");
+    private static final List<String> CAPTION_LABELS =
+            phrases("Photograph:, Photo:, Image:, Picture:, Credit:, Photo by:");
     private static final GuardedPattern LABELLED_CAPTION =
             new GuardedPattern("[\\w.,)”] (?:" + String.join("|", CAPTION_LABELS) + ") ?[^.:]{3,60}$", CAPTION_LABELS);
     private static final GuardedPattern AGENCY_CAPTION =
@@ -86,7 +87,8 @@ final class LinePatterns {
 
     private static final Pattern POST_DATE =
             Pattern.compile("[-–—] .{2,60}\\(@\\w+\\) (?:on )?[A-Z][a-z]+ \\d+, \\d{4}$");
-    private static final GuardedPattern POST_ADDRESS = new GuardedPattern("(?:pic\\.twitter\\.com|https?://t\\.co)/\\w+\\W*$", List.of("twitter.com/", "t.co/"));
+    private static final GuardedPattern POST_ADDRESS =
+            new GuardedPattern("(?:pic\\.twitter\\.com|https?://t\\.co)/\\w+\\W*$", List.of("twitter.com/", "t.co/"));
     private static final Pattern NUMBER = Pattern.compile("(?:#?\\d{1,2}[.):]|\\(\\d{1,2}\\)) \\S.{8,}");
     private static final Pattern NO_SUBHEADING = Pattern.compile("[|/>©:]|(?:\\S+ +){5}");
     private static final Pattern CAPITALS = Pattern.compile("[A-Z]{3}");
@@ -137,11 +139,15 @@ final class LinePatterns {
     }
 
     private static boolean leadsAway(String line) {
-        return line.length() < LONGEST_HEADLINE && opensWithAny(line, LEADS_AWAY_OPENINGS) && LEADS_AWAY.matcher(line).matches();
+        return line.length() < LONGEST_HEADLINE
+                && opensWithAny(line, LEADS_AWAY_OPENINGS)
+                && LEADS_AWAY.matcher(line).matches();
     }
 
     private static boolean isPicture(String line) {
-        return line.length() < LONGEST_CREDIT && opensWithAny(line, PICTURE_OPENINGS) && PICTURE.matcher(line).matches();
+        return line.length() < LONGEST_CREDIT
+                && opensWithAny(line, PICTURE_OPENINGS)
+                && PICTURE.matcher(line).matches();
     }
 
     /** Ignores case. This rejects most lines before the slower pattern is tried. */
@@ -166,9 +172,7 @@ final class LinePatterns {
                         .matcher(line.substring(Math.max(0, length - 2 * SHORTEST_PROSE)))
                         .find()) {
             return LineForm.POST;
-        } else if (length < SHORTEST_PROSE
-                && (line.indexOf('/') > 0 || line.contains("ia "))
-                && CREDIT.matches(line)) {
+        } else if (length < SHORTEST_PROSE && (line.indexOf('/') > 0 || line.contains("ia ")) && CREDIT.matches(line)) {
             return LineForm.CREDIT;
         }
         String end = line.substring(Math.max(0, length - SHORTEST_PROSE));
@@ -209,7 +213,8 @@ final class LinePatterns {
     /** Tests for an author's biography, which is boilerplate only at the end of an article. */
     static boolean isAuthor(String line) {
         int secondWord = line.indexOf(' ') + 1;
-        boolean mayOpenWithName = secondWord > 0 && secondWord < line.length() && !Chars.isLower(line.charAt(secondWord));
+        boolean mayOpenWithName =
+                secondWord > 0 && secondWord < line.length() && !Chars.isLower(line.charAt(secondWord));
         return mayOpenWithName && AUTHOR.matcher(line).lookingAt() && !line.contains(" said");
     }
 
