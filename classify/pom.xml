@@ -34,6 +34,16 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Compression would save only 3 MB, and add 80 ms to the start of every program that loads the model. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <archive>
+            <compress>false</compress>
+          </archive>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>

@@ -146,6 +146,31 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Shading compresses every entry, and decompressing the model would add 80 ms to each start. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>uncompressed-model</id>
+            <phase>package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <java sourcefile="${project.basedir}/src/build/StoreUncompressed.java" fork="true" failonerror="true">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <!-- A zip file has local times, and the jar must be reproducible. -->
+                  <jvmarg value="-Duser.timezone=UTC"/>
+                  <arg value="${project.build.directory}/parasift.jar"/>
+                  <arg value="org/parasift/classify/news.psm"/>
+                </java>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
       </plugin>
