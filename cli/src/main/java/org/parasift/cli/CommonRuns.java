@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.RecordOutput;
 
@@ -15,6 +17,7 @@ import org.parasift.cli.output.RecordOutput;
 final class CommonRuns {
     private static final String ARTICLE = """
             Talks on the ceasefire in Kyiv — “a first step” — go on, the minister's office said on Monday, 3 March.
+            The two sides have not met since the summer, and they still disagree about the border. Share this article
 
             Read more: 10 best phones of 2024
             """;
@@ -38,14 +41,21 @@ final class CommonRuns {
                 List.of("classify", article, "--to", "jsonl"),
                 List.of("classify", table),
                 List.of("clean", article),
+                List.of("clean", article, "-o", folder.resolve("clean.txt")),
                 List.of("explain", article, "--paragraph", "1"))) {
             OutputStream nowhere = OutputStream.nullOutputStream();
             Console console = new Console(new RecordOutput(nowhere, "nothing"), nowhere, folder);
             Parasift.run(console, words.stream().map(Object::toString).toArray(String[]::new));
         }
-        for (Path file : List.of(article, table, model, folder)) {
-            Files.deleteIfExists(file);
-        }
+        delete(folder);
         Main.main(new String[] {"--version"});
+    }
+
+    private static void delete(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(file);
+            }
+        }
     }
 }

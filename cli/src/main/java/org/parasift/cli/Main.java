@@ -17,6 +17,9 @@ public final class Main {
         if (done.isPresent()) {
             System.exit(done.getAsInt());
         }
+        // Picocli would otherwise load about 80 classes, for option types and Groovy closures that no command has.
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
+        System.setProperty("picocli.disable.closures", "true");
         Console console = console();
         // On Ctrl-C, end at a record boundary so that the run can be resumed.
         Runtime.getRuntime().addShutdownHook(new Thread(console::end, "end of output"));

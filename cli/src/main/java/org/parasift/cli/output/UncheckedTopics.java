@@ -3,7 +3,6 @@ package org.parasift.cli.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.classify.CleanedArticle;
@@ -20,7 +19,9 @@ final class UncheckedTopics {
     private long garbled;
 
     void count(CleanedArticle article) {
-        if (!article.topic().equals(Optional.of(Topic.NOT_CHECKED))) {
+        if (article.topic()
+                .filter(topic -> topic.status() == Topic.Status.NOT_CHECKED)
+                .isEmpty()) {
             return;
         }
         if (article.outcome() == Outcome.WRONG_CHARSET) {

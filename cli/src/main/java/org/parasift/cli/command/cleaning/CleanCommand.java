@@ -124,7 +124,7 @@ public final class CleanCommand extends ArticleCommand {
     /** Explains why the model can only classify, or is empty. */
     private String cannotClean = "";
 
-    private final CleaningReport summary = new CleaningReport();
+    private @Nullable CleaningReport summary;
     private @Nullable Rejects rejects;
     private boolean replacedInput;
 
@@ -169,9 +169,10 @@ public final class CleanCommand extends ArticleCommand {
         cleaner = cleaner.keepAtLeast(least == null ? 0 : least);
         Model read = classifier.model();
         checkModel(read);
+        summary = report.isWanted() ? new CleaningReport() : null;
         try (InputReadings readings =
                 learnTemplates ? InputReadings.repeated(console, input) : InputReadings.streaming(console, input)) {
-            write(readings, describeRun());
+            write(readings);
         }
         console.out().flush();
         if (requestField == null) { // a client asks for the warnings on each of its batches
@@ -181,7 +182,7 @@ public final class CleanCommand extends ArticleCommand {
             outcomes.tellTemplates(console);
         }
         outcomes.tell(console, read, skipOffTopic);
-        if (report.isWanted()) {
+        if (summary != null) {
             boolean piped = !writesFiles() || input.names().contains("-");
             report.write(console, summary, read, Rerun.of(spec, replacedInput, piped));
         }
@@ -213,7 +214,7 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    /** Describes everything that must match to resume a run. */
+    /** Describes everything that must match to resume a run. Call it before any learned templates are added. */
     private String describeRun() {
         return "clean " + to + " " + settings() + (least == null ? "" : " keep " + least)
                 + (results ? " results" : "") + (csvSafe ? " safe" : "") + (skipOffTopic ? " skip" : "")
@@ -228,16 +229,16 @@ public final class CleanCommand extends ArticleCommand {
         return learnTemplates || !classifier.model().templates().isEmpty();
     }
 
-    private void write(InputReadings readings, String how) throws IOException {
+    private void write(InputReadings readings) throws IOException {
         try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
                 Rejects rejected = rejects) {
-            Optional<TemplateCheckpoint> checkpoint = checkpoint(how);
+            Optional<TemplateCheckpoint> checkpoint = checkpoint();
             Optional<StagedFiles> staged = Optional.ofNullable(folder).map(StagedFiles::new);
             if (staged.filter(StagedFiles::arePartlyApplied).isPresent()) {
                 check(resume, folder + ": an interrupted run has replaced only some of the files (add --resume)");
                 replacedInput = true;
             } else {
-                write(readings, how, into, rejected, checkpoint);
+                write(readings, into, rejected, checkpoint);
             }
             if (staged.isPresent()) {
                 staged.get().apply();
@@ -250,7 +251,6 @@ public final class CleanCommand extends ArticleCommand {
 
     private void write(
             InputReadings readings,
-            String how,
             @Nullable OutputFolder into,
             @Nullable Rejects rejected,
             Optional<TemplateCheckpoint> checkpoint)
@@ -261,7 +261,7 @@ public final class CleanCommand extends ArticleCommand {
         }
         int rejectsIndex = others.size() + (output.toFile() ? 1 : 0);
         Optional.ofNullable(rejected).flatMap(Rejects::file).ifPresent(others::add);
-        write(others, () -> how, files -> {
+        write(others, this::describeRun, files -> {
             if (rejected != null) {
                 rejected.open(files, rejectsIndex);
             }
@@ -291,13 +291,13 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
-    private Optional<TemplateCheckpoint> checkpoint(String how) {
+    private Optional<TemplateCheckpoint> checkpoint() {
         if (folder != null) {
-            return Optional.of(TemplateCheckpoint.in(folder, how));
+            return Optional.of(TemplateCheckpoint.in(folder, describeRun()));
         }
         return output.file()
                 .filter(file -> !AtomicFile.isDevice(file))
-                .map(file -> TemplateCheckpoint.beside(file, how));
+                .map(file -> TemplateCheckpoint.beside(file, describeRun()));
     }
 
     private @Nullable InPlaceJournal openJournal() throws IOException {
@@ -363,8 +363,7 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private RecordCleaner recordCleaner() {
-        CleaningTally tally = new CleaningTally(
-                cleaner, outcomes, rejects, guard, report.isWanted() ? summary : null, usesTemplates());
+        CleaningTally tally = new CleaningTally(cleaner, outcomes, rejects, guard, summary, usesTemplates());
         ClientBatches batches = new ClientBatches(coverage);
         return new RecordCleaner(
                 cleaner, input, detailedRecords(), tally, requestField, batches, cannotClean, removed != null);
