@@ -158,6 +158,8 @@ def score_pages(pages: list[Record], outputs: dict[str, list[str]], held_out: bo
         "English": [page["language"] == "en" for page in pages],
         "Other languages": [page["language"] != "en" for page in pages],
     }
+    for source in sorted({page["origin"] for page in pages if "origin" in page}):
+        groups[f"From {source}"] = [page.get("origin") == source for page in pages]
     scored = {
         name: [
             (

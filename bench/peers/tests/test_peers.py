@@ -27,7 +27,7 @@ def test_intervals_resample_whole_sites():
 
 def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
     html = "<html><body><article>" + "".join(f"<p>{line}</p>" for line in STORY) + "</article></body></html>"
-    page = {"id": "p", "site": "d", "language": "en", "html": html, "body": " ".join(STORY)}
+    page = {"id": "p", "site": "d", "language": "en", "html": html, "body": " ".join(STORY), "origin": "x/y"}
     article = {"id": "a", "title": "Talks", "text": "\n\n".join([*STORY, " Subscribe to our newsletter", "Unsure"])}
     labels = [*["on-topic,yes"] * 3, "spam,yes", "on-topic,no"]
     files = {
@@ -54,4 +54,6 @@ def test_a_run_scores_every_system_and_the_held_out_output(tmp_path):
         ("trafilatura", 1),
         ("Resiliparse", 1),
     ]
+    by_source = [row["System"] for row in pages if row["Pages"] == "From x/y (1)"]
+    assert by_source == ["Parasift", "trafilatura", "Resiliparse", "jusText"]
     assert [row["Passes"] for row in speed] == [1] * 8

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
@@ -42,11 +43,15 @@ public final class HtmlRun {
 
     private static final int FOLDS = PageFolds.COUNT;
     private static final int QUICK_PAGES = 40;
+    private static final String UNKNOWN_SOURCE = "unknown";
+    private static final String COLUMNS = "System | Pages | F1 | Precision | Recall | Strict F1 | Pages that lose half";
     private static final String OURS = "Parasift";
     private static final String TRAFILATURA = "trafilatura 2.2.0";
 
     private final SortedMap<String, String> hashes = new TreeMap<>();
     private final List<LabelledPage> pages;
+    /** The collection that each page comes from, by page id. */
+    private final Map<String, String> sources = new HashMap<>();
     /** The extracted text of each system, by page id. */
     private final Map<String, Map<String, String>> texts = new LinkedHashMap<>();
 
@@ -62,6 +67,12 @@ public final class HtmlRun {
         pages = LabelledPage.read(data.resolve(FILES.get(0))).stream()
                 .limit(quick ? QUICK_PAGES : Long.MAX_VALUE)
                 .toList();
+        LabelledPage.readLines(
+                        data.resolve(FILES.get(0)),
+                        List.of(),
+                        json -> Map.entry(
+                                json.path("id").asText(), json.path("origin").asText(UNKNOWN_SOURCE)))
+                .forEach(source -> sources.put(source.getKey(), source.getValue()));
         List<LabelledPage> more = new ArrayList<>();
         for (String file : List.of(FILES.get(1), MORE)) {
             if (!quick && Files.exists(data.resolve(file))) {
@@ -154,7 +165,7 @@ public final class HtmlRun {
 
     /** Returns the tables and the main finding. */
     public ScoreReport report() {
-        Table all = table(
+        Table all = byLanguage(
                 "All sites",
                 "Mean word 4-gram scores per page, in " + FOLDS
                         + "-fold cross-validation by site. F1, precision and recall"
@@ -163,17 +174,24 @@ public final class HtmlRun {
                         + " the first. The text model behind --text-only was trained on some of these sites.",
                 page -> true);
         Predicate<LabelledPage> firstFold = PageFolds::isHeldOut;
-        Table untouched = table(
+        Table untouched = byLanguage(
                 "First fold",
                 "These sites were not used to develop the model's features or settings. The rules for hidden paragraphs, repeats and comments were written after inspecting their errors.",
                 firstFold);
+        Table allBySource = bySource(
+                "All sites by source",
+                "The same pages, by the collection that supplied them and their ground truth. Collections differ in their"
+                        + " conventions and in how often the ground truth is faulty. No page is left out.",
+                page -> true);
+        Table untouchedBySource =
+                bySource("First fold by source", "The pages of the first fold, by collection.", firstFold);
         Table withoutRules = new Table(
                 "Hand-set rules",
                 "The change on all sites when one rule is switched off. The ground truth omits most headlines, standfirsts, captions and tables, so F1 does not reward the rules that keep them.",
                 "Rule switched off | Pages changed | Characters kept | F1, in points | Recall, in points",
                 rules);
         List<Table> tables = List.of(
-                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"), untouched, withoutRules);
+                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"), allBySource, untouched, untouchedBySource, withoutRules);
         long sites = pages.stream().map(LabelledPage::site).distinct().count();
         String input = pages.size() + " pages from " + sites + " sites";
         return new ScoreReport("html", "Article extraction from HTML", tables, hashes, input)
@@ -189,30 +207,40 @@ public final class HtmlRun {
                 .toList();
     }
 
-    private Table table(String title, String text, Predicate<LabelledPage> selected) {
+    private Table byLanguage(String title, String text, Predicate<LabelledPage> selected) {
+        Predicate<LabelledPage> english = page -> page.language().equals("en");
+        List<List<Object>> rows = new ArrayList<>(rows("All", selected));
+        rows.addAll(rows("English", selected.and(english)));
+        rows.addAll(rows("Other", selected.and(english.negate())));
+        return new Table(title, text, "Language | " + COLUMNS, rows);
+    }
+
+    private Table bySource(String title, String text, Predicate<LabelledPage> selected) {
         List<List<Object>> rows = new ArrayList<>();
-        for (boolean english : new boolean[] {true, false}) {
-            for (String system : results.keySet()) {
-                List<PageScore> own =
-                        results(system, selected.and(page -> page.language().equals("en") == english));
-                if (!own.isEmpty()) {
-                    rows.add(List.of(
-                            english ? "English" : "Other",
-                            system,
-                            own.size(),
-                            f1(own),
-                            mean(own, result -> result.forgiving().precision()),
-                            mean(own, result -> result.forgiving().recall()),
-                            mean(own, result -> result.strict().f1()),
-                            (int) own.stream().filter(PageScore::losesHalf).count()));
-                }
+        for (String source : new TreeSet<>(sources.values())) {
+            rows.addAll(rows(source, selected.and(page -> source.equals(sources.get(page.id())))));
+        }
+        return new Table(title, text, "Source | " + COLUMNS, rows);
+    }
+
+    /** Returns one row per system for a group of pages, or none if the group is empty. */
+    private List<List<Object>> rows(String group, Predicate<LabelledPage> selected) {
+        List<List<Object>> rows = new ArrayList<>();
+        for (String system : results.keySet()) {
+            List<PageScore> own = results(system, selected);
+            if (!own.isEmpty()) {
+                rows.add(List.of(
+                        group,
+                        system,
+                        own.size(),
+                        f1(own),
+                        mean(own, result -> result.forgiving().precision()),
+                        mean(own, result -> result.forgiving().recall()),
+                        mean(own, result -> result.strict().f1()),
+                        (int) own.stream().filter(PageScore::losesHalf).count()));
             }
         }
-        return new Table(
-                title,
-                text,
-                "Language | System | Pages | F1 | Precision | Recall | Strict F1 | Pages that lose half",
-                rows);
+        return rows;
     }
 
     private static Estimate f1(List<PageScore> own) {
