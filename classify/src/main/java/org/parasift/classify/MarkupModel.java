@@ -22,8 +22,8 @@ import org.parasift.classify.internal.markup.WordingScore;
 import org.parasift.classify.internal.tree.Ensemble;
 
 /**
- * Separates the story of a web page from its boilerplate by markup and layout, in any language. Two stages of boosted
- * trees give each block the log-odds of spam. Immutable and thread-safe; see {@link ParagraphClassifier#withMarkup}.
+ * Separates the story of a web page from its boilerplate by markup, layout and wording, in any language. Two stages of
+ * boosted trees give each block the log-odds of spam. Immutable and thread-safe; see {@link ParagraphClassifier#withMarkup}.
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "WORD", "OMIT", "MANI");
@@ -49,7 +49,7 @@ public final class MarkupModel {
      * Creates a model from trained trees.
      *
      * @param first trees over the columns of {@link MarkupRows#of}
-     * @param second trees over the columns of {@link MarkupRows#secondStage}
+     * @param second trees over the columns of {@link MarkupRows#secondStage(Trees)}
      * @param manifest a description of the training data and settings
      * @return the model
      * @throws IllegalArgumentException if the trees have other columns or more than one output
@@ -59,11 +59,14 @@ public final class MarkupModel {
     }
 
     /**
-     * Creates a model for plain text that also reads the wording of lines, for {@link Model#withOtherLanguages}.
+     * Creates a model that also reads the wording of blocks. A model for web pages reads it in the second stage. A model
+     * for plain text, as in {@link Model#withOtherLanguages}, reads it in the first.
      *
      * @param wording one score over the character n-grams of a line, as the model format describes them
-     * @param first trees over the columns of {@link MarkupRows#ofText(org.parasift.text.Article, TextScores)}
-     * @param second trees over the columns of {@link MarkupRows#secondStage}
+     * @param first trees over the columns of {@link MarkupRows#of} for web pages, or of {@link
+     *     MarkupRows#ofText(org.parasift.text.Article, TextScores)} for plain text
+     * @param second trees over the columns of {@link MarkupRows#secondStage(Trees, TextScores)} for web pages, or of
+     *     {@link MarkupRows#secondStage(Trees)} for plain text
      * @param manifest a description of the training data and settings
      * @return the model
      * @throws IllegalArgumentException if the trees have other columns, or any part has more than one output
@@ -82,7 +85,7 @@ public final class MarkupModel {
                 || second.outputs() != 1
                 || !first.columns().equals(empty.columns())
                 || !second.columns()
-                        .equals(empty.secondStage(empty.score(first)).columns())) {
+                        .equals(blocks.secondStage(empty, empty.score(first)).columns())) {
             throw new IllegalArgumentException(
                     "the trees do not fit this version's markup features (retrain the model)");
         }

@@ -84,6 +84,18 @@ public final class MarkupRows {
         return new MarkupRows(rows.secondStage(score(firstStage)));
     }
 
+    /**
+     * Adds the columns of {@link #secondStage(Trees)} to the rows of a web page, followed by each block's wording score and
+     * by scores pooled over blocks with similar markup.
+     *
+     * @param firstStage trees over the first-stage columns that give the log-odds of spam
+     * @param wording the wording score; see {@link MarkupModel#of(TextScores, Trees, Trees, Map)}
+     * @return the second-stage rows
+     */
+    public MarkupRows secondStage(Trees firstStage, TextScores wording) {
+        return new MarkupRows(rows.secondStage(score(firstStage), new WordingScore(wording.weights())));
+    }
+
     /** {@return the column names} */
     public List<String> columns() {
         return rows.columns();

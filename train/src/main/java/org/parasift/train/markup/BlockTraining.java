@@ -24,7 +24,7 @@ import org.parasift.train.internal.settings.Settings;
  * @param <T> the source of a page, by which the training pages are selected
  */
 public final class BlockTraining<T> {
-    private final List<Page<T>> pages = new ArrayList<>();
+    private final List<TrainingPage<T>> pages = new ArrayList<>();
     private final TreeSpec firstSpec;
     private final TreeSpec secondSpec;
     /** Lighter rows are sampled in proportion to their weight, which keeps the expected loss. */
@@ -35,9 +35,6 @@ public final class BlockTraining<T> {
 
     private final double easyMargin;
     private final long seed;
-
-    @SuppressWarnings("ArrayRecordComponent") // private and never compared
-    private record Page<T>(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {}
 
     /** Creates a trainer that samples rows as for the built-in markup model. */
     public BlockTraining(TreeSpec first, TreeSpec second, long seed) {
@@ -60,7 +57,7 @@ public final class BlockTraining<T> {
 
     /** Adds a real or synthetic page. A block of weight 0 is not trained on. */
     public void add(T source, String site, MarkupRows rows, boolean[] story, double[] weights) {
-        pages.add(new Page<>(source, site, rows, story, weights));
+        pages.add(new TrainingPage<>(source, site, rows, story, weights));
     }
 
     /**
@@ -87,58 +84,82 @@ public final class BlockTraining<T> {
     }
 
     private MarkupModel fit(Predicate<T> selected, Map<String, String> manifest, double offset, ModelFactory factory) {
-        List<Page<T>> train =
-                pages.stream().filter(page -> selected.test(page.source)).toList();
-        List<String> sites = train.stream().map(Page::site).distinct().sorted().toList();
+        List<TrainingPage<T>> train = select(selected);
+        Random random = new Random(seed);
+        FirstStage first = fitFirstStage(train, random);
+        List<String> wider =
+                train.get(0).rows().secondStage(first.without(train.get(0))).columns();
+        ColumnTable table = new ColumnTable(wider);
+        for (TrainingPage<T> page : train) {
+            Trees unseen = first.without(page);
+            sampleSecondStage(page, unseen, page.rows().secondStage(unseen), table, random);
+        }
+        Trees second = Trees.builder(wider, new double[] {offset})
+                .all(0, fitSecondStage(table))
+                .build();
+        return factory.of(first.mean(), second, manifest(train, manifest));
+    }
+
+    /** Returns the pages of the selected sources, in the order in which they were added. */
+    List<TrainingPage<T>> select(Predicate<T> selected) {
+        return pages.stream().filter(page -> selected.test(page.source())).toList();
+    }
+
+    /** Fits the first stage; throws {@link TooFewRowsException} if the pages are from fewer than two sites. */
+    FirstStage fitFirstStage(List<TrainingPage<T>> train, Random random) {
+        List<String> sites = sites(train);
         if (sites.size() < 2) {
             throw new TooFewRowsException(
                     "pages that contain their body come from " + sites.size() + " sites (expected at least 2)");
         }
         Map<String, Integer> halves = new TreeMap<>();
         sites.forEach(site -> halves.put(site, halves.size() % 2));
-        Random random = new Random(seed);
-        List<String> columns = train.get(0).rows.columns();
-        List<Trees> first = new ArrayList<>();
+        List<Trees> ensembles = new ArrayList<>();
         for (int half = 0; half < 2; half++) {
-            ColumnTable table = new ColumnTable(columns);
-            for (Page<T> page : train) {
-                if (halves.getOrDefault(page.site, 0) == half) {
-                    sample(page, page.rows, i -> false, table, random);
+            ColumnTable table = new ColumnTable(train.get(0).rows().columns());
+            for (TrainingPage<T> page : train) {
+                if (halves.getOrDefault(page.site(), 0) == half) {
+                    sample(page, page.rows(), i -> false, table, random);
                 }
             }
-            first.add(TreeFitter.fit(table, firstSpec, seed));
+            ensembles.add(TreeFitter.fit(table, firstSpec, seed));
         }
-        List<String> wider = train.get(0).rows.secondStage(first.get(0)).columns();
-        ColumnTable table = new ColumnTable(wider);
-        for (Page<T> page : train) {
-            Trees unseen = first.get(1 - halves.getOrDefault(page.site, 0));
-            double[] scores = page.rows.score(unseen);
-            IntPredicate hard = i -> Math.abs(scores[i]) < easyMargin || scores[i] > 0 == page.story[i];
-            sample(page, page.rows.secondStage(unseen), hard, table, random);
-        }
+        return new FirstStage(halves, ensembles);
+    }
+
+    /** Adds a sample of a page's second-stage rows to a table, with more of those that the first stage finds hard. */
+    void sampleSecondStage(TrainingPage<T> page, Trees firstStage, MarkupRows rows, ColumnTable table, Random random) {
+        double[] scores = page.rows().score(firstStage);
+        IntPredicate hard = i -> Math.abs(scores[i]) < easyMargin || scores[i] > 0 == page.story()[i];
+        sample(page, rows, hard, table, random);
+    }
+
+    Trees fitSecondStage(ColumnTable table) {
+        return TreeFitter.fit(table, secondSpec, seed);
+    }
+
+    /** Returns a mutable copy of a manifest, with entries on the training pages and the trees. */
+    Map<String, String> manifest(List<TrainingPage<T>> train, Map<String, String> manifest) {
         Map<String, String> entries = new TreeMap<>(manifest);
-        long sources = train.stream().map(Page::source).distinct().count();
+        long sources = train.stream().map(TrainingPage::source).distinct().count();
         entries.put("pages", String.valueOf(sources));
-        entries.put("sites", String.valueOf(sites.size()));
+        entries.put("sites", String.valueOf(sites(train).size()));
         entries.put("seed", String.valueOf(seed));
         entries.put("first stage", firstSpec.toString());
         entries.put("second stage", secondSpec.toString());
-        Trees mean = Trees.builder(columns, new double[1])
-                .all(0, first.get(0).times(0.5))
-                .all(0, first.get(1).times(0.5))
-                .build();
-        Trees second = Trees.builder(wider, new double[] {offset})
-                .all(0, TreeFitter.fit(table, secondSpec, seed))
-                .build();
-        return factory.of(mean, second, entries);
+        return entries;
     }
 
-    private void sample(Page<?> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {
+    private List<String> sites(List<TrainingPage<T>> train) {
+        return train.stream().map(TrainingPage::site).distinct().sorted().toList();
+    }
+
+    private void sample(TrainingPage<T> page, MarkupRows rows, IntPredicate hard, ColumnTable table, Random random) {
         for (int i = 0; i < rows.size(); i++) {
-            double weight = page.weights[i];
+            double weight = page.weights()[i];
             double min = hard.test(i) ? hardSamplingWeight : samplingWeight;
             if (random.nextDouble() * min < weight) {
-                table.add(rows.row(i), !page.story[i], (float) Math.max(weight, min));
+                table.add(rows.row(i), !page.story()[i], (float) Math.max(weight, min));
             }
         }
     }

@@ -141,6 +141,6 @@ public final class MarkupTraining {
     public MarkupModel fit(Predicate<LabelledPage> selected, Map<String, String> manifest) {
         Map<String, String> entries = new TreeMap<>(manifest);
         entries.putAll(settings.only(List.of("seed", "markup")).manifest());
-        return blocks.fit(selected, entries, settings.number("markup.offset"));
+        return new PageModelFitter(settings, blocks, blocks.select(selected)).fit(entries);
     }
 }

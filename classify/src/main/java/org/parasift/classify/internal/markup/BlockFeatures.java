@@ -431,7 +431,8 @@ public final class BlockFeatures {
         return value.of(from, to) / (size.of(from, to) + 1);
     }
 
-    private static int[] sizes(int[] group) {
+    /** Counts the blocks of each group, given the first block of the group that each block is in. */
+    static int[] sizes(int[] group) {
         int[] sizes = new int[group.length];
         for (int first : group) {
             sizes[first]++;
@@ -439,7 +440,8 @@ public final class BlockFeatures {
         return sizes;
     }
 
-    private static double[] totals(int[] group, Sums value) {
+    /** Sums a value over the blocks of each group. */
+    static double[] totals(int[] group, Sums value) {
         double[] totals = new double[group.length];
         for (int i = 0; i < group.length; i++) {
             totals[group[i]] += value.at(i);

@@ -126,6 +126,8 @@ final class BlockLayout {
     final int[] samePath;
     /** The first block with the same path of tags and the same classes. */
     final int[] sameStyle;
+    /** The first block with the same class path: the tags and classes of all elements around it. */
+    final int[] sameClassPath;
 
     /** For each element and mark, the nearest element with that mark; 0 if there is none. Rows are shared. */
     private final int[][] nearest;
@@ -140,6 +142,7 @@ final class BlockLayout {
         nearest[0] = new int[MARKS.size()];
         int[] path = new int[count];
         int[] style = new int[count];
+        int[] classPath = new int[count];
         Map<String, long[]> known = new HashMap<>();
         for (int e = 1; e < count; e++) {
             PageTree.Element own = page.elements().get(e);
@@ -150,6 +153,7 @@ final class BlockLayout {
             marks[e] = TAG_BITS.getOrDefault(own.tag(), 0L) | names[0] << TAGS.size();
             path[e] = own.block() ? 1_000_003 * path[up] + own.tag().hashCode() : path[up];
             style[e] = own.block() ? 31 * path[e] + (int) names[1] : style[up];
+            classPath[e] = own.block() ? 1_000_003 * classPath[up] + style[e] : classPath[up];
             nearest[e] = marks[e] == 0 ? nearest[up] : nearest[up].clone();
             for (long left = marks[e]; left != 0; left &= left - 1) {
                 nearest[e][Long.numberOfTrailingZeros(left)] = e;
@@ -165,6 +169,7 @@ final class BlockLayout {
         Arrays.setAll(container, i -> blocks(element[i]) > 1 ? element[i] : wider[element[i]]);
         samePath = Counts.groups(Arrays.stream(element).map(e -> path[e]).toArray());
         sameStyle = Counts.groups(Arrays.stream(element).map(e -> style[e]).toArray());
+        sameClassPath = Counts.groups(Arrays.stream(element).map(e -> classPath[e]).toArray());
     }
 
     /** The hash covers the letters of the classes, which precede the first tab. */

@@ -56,9 +56,20 @@ public final class BlockRows {
 
     /** Adds the columns that describe the surroundings of each block by their first-stage scores. */
     public BlockRows secondStage(double[] firstScores) {
+        return new BlockRows(tree, features, List.of(features.first(), secondColumns(firstScores)));
+    }
+
+    /** Adds the second-stage columns of a web page, including {@link PooledColumns}. */
+    public BlockRows secondStage(double[] firstScores, WordingScore wording) {
+        BlockFeatures.Columns second = secondColumns(firstScores);
+        PooledColumns.addTo(second, features, firstScores, wording);
+        return new BlockRows(tree, features, List.of(features.first(), second));
+    }
+
+    private BlockFeatures.Columns secondColumns(double[] firstScores) {
         double[] story = new double[firstScores.length];
         Arrays.setAll(story, i -> Logistic.of(-firstScores[i]));
-        return new BlockRows(tree, features, List.of(features.first(), new BlockRoles(features).second(story)));
+        return new BlockRoles(features).second(story);
     }
 
     /** Returns the column names. */

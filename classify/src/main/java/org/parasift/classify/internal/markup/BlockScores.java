@@ -33,7 +33,7 @@ public final class BlockScores {
         this.model = model;
         BlockRows own = model.rows(page);
         this.first = own.score(model.first());
-        this.rows = own.secondStage(first);
+        this.rows = model.secondStage(own, first);
         this.learned = first.clone();
         int[] open = IntStream.range(0, first.length).filter(this::isOpen).toArray();
         rows.score(model.second(), open, learned);
@@ -59,9 +59,18 @@ public final class BlockScores {
         return IntStream.range(0, learned.length).anyMatch(i -> rows.features().isRunningText(i, SENTENCE));
     }
 
-    /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
     private boolean isOpen(int block) {
-        return first[block] < CERTAIN || rows.length(block) >= SENTENCE;
+        return isRescored(first[block], rows.length(block));
+    }
+
+    /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
+    public static boolean isRescored(double firstScore, float length) {
+        return mayBeStory(firstScore) || length >= SENTENCE;
+    }
+
+    /** Returns whether a first-stage score leaves any doubt that a block is spam. */
+    public static boolean mayBeStory(double firstScore) {
+        return firstScore < CERTAIN;
     }
 
     /** Keeps the most likely prose of a page that would otherwise lose all of it. */
