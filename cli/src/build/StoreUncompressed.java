@@ -3,6 +3,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.util.Map;
 
@@ -17,7 +18,8 @@ final class StoreUncompressed {
             FileTime time = Files.getLastModifiedTime(entry);
             Files.delete(entry);
             Files.write(entry, contents);
-            Files.setLastModifiedTime(entry, time);
+            // The access and creation times are stored too, and would differ between builds.
+            Files.getFileAttributeView(entry, BasicFileAttributeView.class).setTimes(time, time, time);
         }
     }
 }
