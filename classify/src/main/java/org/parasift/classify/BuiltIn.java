@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.parasift.classify.internal.format.ModelContainer;
+import org.parasift.classify.internal.format.ModelReader;
 
 /** Reads the models in this jar. */
 final class BuiltIn {
@@ -18,9 +19,9 @@ final class BuiltIn {
         T read(InputStream in) throws IOException;
     }
 
-    /** Reads the news model. It verifies only the checksum, because {@code DeferredPartsTest} validates the rest. */
-    static Model newsModel() {
-        return ModelSections.readTrusted(ModelContainer.open(read("news.psm", BuiltIn::readAll)));
+    /** Opens the news model. Only its checksum needs verifying, because {@code DeferredPartsTest} validates the rest. */
+    static ModelReader newsModel() {
+        return ModelContainer.open(read("news.psm", BuiltIn::readAll));
     }
 
     static <T> T read(String resource, Parser<T> parser) {

@@ -79,7 +79,7 @@ public final class ParagraphClassifier {
      */
     public static synchronized ParagraphClassifier builtIn() {
         if (builtIn == null) {
-            builtIn = of(BuiltIn.newsModel()).withMarkup(MarkupModel::builtIn);
+            builtIn = of(ModelSections.readTrusted(BuiltIn.newsModel())).withMarkup(MarkupModel::builtIn);
         }
         return builtIn;
     }

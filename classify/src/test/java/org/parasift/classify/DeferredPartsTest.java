@@ -44,7 +44,8 @@ class DeferredPartsTest {
     @Test
     void theDeferredPartsAreThoseOfTheValidatedModel() {
         assertThat(VALIDATED.selfChecks()).isNotEmpty();
-        assertThat(ModelFile.bytes(BuiltIn.newsModel())).isEqualTo(ModelFile.bytes(VALIDATED));
+        assertThat(ModelFile.bytes(ModelSections.readTrusted(BuiltIn.newsModel())))
+                .isEqualTo(ModelFile.bytes(VALIDATED));
     }
 
     /** The texts have enough lines together that the trees are converted to their fast form on the way. */
@@ -53,7 +54,7 @@ class DeferredPartsTest {
         List<List<String>> expected = TEXTS.stream()
                 .map(text -> segments(ParagraphClassifier.of(VALIDATED), text))
                 .toList();
-        ParagraphClassifier deferred = ParagraphClassifier.of(BuiltIn.newsModel());
+        ParagraphClassifier deferred = ParagraphClassifier.of(ModelSections.readTrusted(BuiltIn.newsModel()));
         IntStream.range(0, 600).parallel().forEach(i -> {
             int text = i % TEXTS.size();
             assertThat(segments(deferred, TEXTS.get(text))).isEqualTo(expected.get(text));

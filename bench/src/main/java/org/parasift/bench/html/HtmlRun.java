@@ -191,7 +191,11 @@ public final class HtmlRun {
                 "Rule switched off | Pages changed | Characters kept | F1, in points | Recall, in points",
                 rules);
         List<Table> tables = List.of(
-                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"), allBySource, untouched, untouchedBySource, withoutRules);
+                all.withChart("Word 4-gram F1, higher is better", "F1", "System", "Language"),
+                allBySource,
+                untouched,
+                untouchedBySource,
+                withoutRules);
         long sites = pages.stream().map(LabelledPage::site).distinct().count();
         String input = pages.size() + " pages from " + sites + " sites";
         return new ScoreReport("html", "Article extraction from HTML", tables, hashes, input)

@@ -25,6 +25,7 @@ public final class NearestParagraphs {
 
     void add(int p, float cosine) {
         count[p]++;
+        // An insertion sort without branches, which similar cosines would make unpredictable.
         third[p] = Math.max(third[p], Math.min(second[p], cosine));
         second[p] = Math.max(second[p], Math.min(first[p], cosine));
         first[p] = Math.max(first[p], cosine);

@@ -28,7 +28,7 @@ final class PageModelFitter {
     private final Random random;
     private final FirstStage first;
 
-    /** Whether half of the sites are enough to judge the ground truth of the others, and to calibrate on them. */
+    /** Whether there are enough sites to find doubtful pages and to calibrate. */
     private final boolean hasEnoughSites;
 
     private final Set<LabelledPage> doubtful = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -55,7 +55,8 @@ final class PageModelFitter {
         Map<String, String> entries = blocks.manifest(pages, manifest);
         entries.put("doubtful pages", String.valueOf(doubtful.size()));
         entries.put(
-                "calibration", String.format(Locale.ROOT, "slope %.3f, intercept %.3f", curve.slope(), curve.intercept()));
+                "calibration",
+                String.format(Locale.ROOT, "slope %.3f, intercept %.3f", curve.slope(), curve.intercept()));
         return MarkupModel.of(wording.all(), first.mean(), second, entries);
     }
 
@@ -97,7 +98,8 @@ final class PageModelFitter {
 
     private ColumnTable emptyTable(TextScores wording) {
         TrainingPage<LabelledPage> any = pages.get(0);
-        return new ColumnTable(any.rows().secondStage(first.without(any), wording).columns());
+        return new ColumnTable(
+                any.rows().secondStage(first.without(any), wording).columns());
     }
 
     private MarkupRows secondStageRows(TrainingPage<?> page, PageWording.Scores wording) {

@@ -6,7 +6,7 @@ import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.parasift.classify.TextScores;
-import org.parasift.classify.internal.markup.BlockScores;
+import org.parasift.classify.internal.markup.FirstStageScore;
 import org.parasift.classify.internal.markup.WordingScore;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TextScoreFitter;
@@ -44,7 +44,7 @@ final class PageWording {
         List<String> texts = page.source().blocks();
         for (int i = 0; i < firstScores.length; i++) {
             double weight = page.weights()[i];
-            if (BlockScores.mayBeStory(firstScores[i]) && random.nextDouble() * min < weight) {
+            if (FirstStageScore.mayBeStory(firstScores[i]) && random.nextDouble() * min < weight) {
                 Example example = Example.ofText(page.site(), texts.get(i), LABELS.get(page.story()[i] ? 0 : 1), "");
                 rows.add(new Row(example, (float) Math.max(weight, min), half));
             }

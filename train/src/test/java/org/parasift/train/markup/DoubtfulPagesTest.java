@@ -15,13 +15,19 @@ class DoubtfulPagesTest {
     @CsvSource(textBlock = """
             omitted prose that looks like story,      20, -5, 5, -5, 1, true
             omitted prose that may be boilerplate,    20, -5, 5, -1, 1, false
-            little omitted prose beside a long story, 60, -5, 5, -5, 1, false
+            little omitted prose in a long story, 60, -5, 5, -5, 1, false
             a short omitted line,                      3, -5, 1, -5, 1, false
             an omitted caption,                       20, -5, 5, -5, 0, false
             a story that the model misses,            20,  5, 5,  5, 1, false
             """)
     void onlySubstantialOmissionsAreDoubtful(
-            String name, int sentences, double score, int omitted, double omittedScore, double weight, boolean doubtful) {
+            String name,
+            int sentences,
+            double score,
+            int omitted,
+            double omittedScore,
+            double weight,
+            boolean doubtful) {
         String html = "<p>" + SENTENCE.repeat(sentences) + "<p>" + SENTENCE.repeat(omitted);
         MarkupRows rows = MarkupRows.of(HtmlText.page(name, html));
         TrainingPage<String> page =

@@ -169,7 +169,8 @@ final class BlockLayout {
         Arrays.setAll(container, i -> blocks(element[i]) > 1 ? element[i] : wider[element[i]]);
         samePath = Counts.groups(Arrays.stream(element).map(e -> path[e]).toArray());
         sameStyle = Counts.groups(Arrays.stream(element).map(e -> style[e]).toArray());
-        sameClassPath = Counts.groups(Arrays.stream(element).map(e -> classPath[e]).toArray());
+        sameClassPath =
+                Counts.groups(Arrays.stream(element).map(e -> classPath[e]).toArray());
     }
 
     /** The hash covers the letters of the classes, which precede the first tab. */

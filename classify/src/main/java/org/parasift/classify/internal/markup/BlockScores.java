@@ -13,9 +13,6 @@ public final class BlockScores {
     /** The least margin of a block that a rule decides: a probability of 0.95. */
     private static final double RULE = 3;
 
-    /** A short block with this first-stage score, a probability of 0.99, is spam. */
-    private static final double CERTAIN = 4.6;
-
     /** The score of a rescued block, which is kept for review under the default thresholds. */
     private static final double DOUBT = -0.25;
 
@@ -65,12 +62,7 @@ public final class BlockScores {
 
     /** Returns whether the second stage scores a block. Skipping the others, mostly menu items, saves time. */
     public static boolean isRescored(double firstScore, float length) {
-        return mayBeStory(firstScore) || length >= SENTENCE;
-    }
-
-    /** Returns whether a first-stage score leaves any doubt that a block is spam. */
-    public static boolean mayBeStory(double firstScore) {
-        return firstScore < CERTAIN;
+        return FirstStageScore.mayBeStory(firstScore) || length >= SENTENCE;
     }
 
     /** Keeps the most likely prose of a page that would otherwise lose all of it. */

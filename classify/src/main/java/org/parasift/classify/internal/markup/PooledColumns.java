@@ -183,7 +183,7 @@ final class PooledColumns {
         double[] wording = new double[n];
         Arrays.setAll(
                 wording,
-                i -> BlockScores.mayBeStory(scores[i])
+                i -> FirstStageScore.mayBeStory(scores[i])
                         ? score.of(page.blocks.get(i).text())
                         : 0);
         columns.add("wording:block", i -> wording[i]);
