@@ -135,12 +135,15 @@ public final class StoryParts {
         int previous = 0;
         boolean[] comment = new boolean[parts.length];
         for (int i = 0; i < parts.length; i++) {
-            if (!story[i] || parts[i] != Part.NONE) {
+            if (parts[i] != Part.NONE) {
                 continue;
             }
             int original = page.text.original[i];
             int box = page.layout.nearest(i, COMMENT);
-            if (original < i
+            if (!story[i]) {
+                // A comment with a score near 0 would otherwise be the only one that is kept, for review.
+                comment[i] = comments > 0 && box != 0 && page.layout.from[box] > page.headline;
+            } else if (original < i
                     && !(page.withRoles && BlockRoles.isInNewPlace(page, i))
                     && story[original]
                     && parts[original].isBody()
