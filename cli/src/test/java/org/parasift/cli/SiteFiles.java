@@ -45,6 +45,16 @@ final class SiteFiles {
         for (String name : List.of("languages/test", "templates/names", "templates/prefix", "templates/words")) {
             DevelopmentFiles.write(labels, name + ".csv", rows.toString());
         }
+        DevelopmentFiles.write(labels, "templates/test.csv", poolLabels());
+    }
+
+    /** Labels the first lines of some articles in the news pool of {@link DocFiles#data}. */
+    private static String poolLabels() {
+        StringBuilder rows = new StringBuilder("article,paragraph,label,kind,sure\n");
+        for (int number = 0; number < SITES; number++) {
+            rows.append("news-pool%d,0,spam,teaser,yes\nnews-pool%1$d,1,on-topic,body,yes\n".formatted(number));
+        }
+        return rows.toString();
     }
 
     private static String sentence(Random random) {
