@@ -55,6 +55,27 @@ public final class ColumnTable {
         }
     }
 
+    /**
+     * Returns a copy with some of the columns, and hides those whose whole name matches {@code hiddenNames}.
+     *
+     * @throws IllegalArgumentException if this table lacks one of them
+     */
+    public ColumnTable select(List<String> names, Pattern hiddenNames) {
+        if (!columns.containsAll(names)) {
+            throw new IllegalArgumentException("columns " + names + " (expected some of " + columns + ")");
+        }
+        int[] sources = names.stream().mapToInt(columns::indexOf).toArray();
+        ColumnTable selected = new ColumnTable(names, hiddenNames);
+        float[] values = new float[sources.length];
+        for (Row row : rows) {
+            for (int i = 0; i < sources.length; i++) {
+                values[i] = row.values[sources[i]];
+            }
+            selected.add(values, row.label == 1, row.weight);
+        }
+        return selected;
+    }
+
     public int size() {
         return rows.size();
     }

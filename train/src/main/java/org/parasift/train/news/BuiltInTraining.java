@@ -14,6 +14,7 @@ import org.parasift.train.fit.Fitter;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.data.TrainingFiles;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.internal.settings.VariantTrainer;
 
 /**
  * Trains the built-in model. Cross-validation by site provides the training rows of the second stage and the predictions from which
@@ -123,6 +124,14 @@ public final class BuiltInTraining {
                 .secondStage().stream()
                         .map(model -> model.withManifest(manifest))
                         .toList();
+    }
+
+    /**
+     * Returns a trainer for variants of the {@code reference} settings, which must omit no feature family. Internal to
+     * Parasift.
+     */
+    public static VariantTrainer variants(NewsFolds folds, Settings reference, StageCache cache) {
+        return new VariantTraining(folds, reference, cache)::models;
     }
 
     /** Returns a text that differs if the data, settings, number of folds or seed differ. */

@@ -34,8 +34,8 @@ final class ContextTable {
         random = new SplittableRandom(seed);
         List<String> columns = first.secondColumns();
         context = new ContextRows(first);
-        siteSpam = new ColumnTable(columns, settings.pattern("second-stage.boilerplate.hidden-columns"));
-        foreignProse = new ColumnTable(columns, settings.pattern("second-stage.unrelated.hidden-columns"));
+        siteSpam = new ColumnTable(columns);
+        foreignProse = new ColumnTable(columns);
         firstScore = columns.indexOf(ContextRows.FIRST_SCORE);
         firstForeign = columns.indexOf(ContextRows.FIRST_FOREIGN_SCORE);
     }

@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Model;
 import org.parasift.classify.Trees;
@@ -16,7 +15,6 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
-import org.parasift.train.fit.TreeSpec;
 import org.parasift.train.internal.settings.Settings;
 
 /** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
@@ -36,8 +34,6 @@ public final class ContextTraining {
 
     /** Offsets that make 0 an even chance of boilerplate, and make the second score drop a set fraction of the story. */
     private double[] base = {0, 0};
-
-    private @Nullable Fitted whole;
 
     /** Extracts the second-stage rows of every fold of the cross-validated first stage. */
     public ContextTraining(CrossValidation first, long seed) {
@@ -73,6 +69,16 @@ public final class ContextTraining {
                 .toList();
     }
 
+    /** Shares the rows of another instance, for other settings of the trees. */
+    ContextTraining(ContextTraining other, Settings settings) {
+        this.folds = other.folds;
+        this.first = other.first;
+        this.settings = settings;
+        this.seed = settings.seed();
+        this.columns = other.columns;
+        this.tables = other.tables;
+    }
+
     private record Fitted(Trees siteSpam, Trees foreignProse) {}
 
     /**
@@ -85,13 +91,9 @@ public final class ContextTraining {
 
     /** Trains the models of {@link #heldOut}, without scoring the result. */
     List<Model> foldModels(Consumer<String> progress) {
-        List<Fitted> all = IntStream.range(-1, tables.size())
-                .parallel()
-                .mapToObj(this::fit)
-                .toList();
+        List<Fitted> fitted =
+                IntStream.range(0, tables.size()).parallel().mapToObj(this::fit).toList();
         progress.accept("trained the second stage for " + tables.size() + " folds");
-        whole = all.get(0);
-        List<Fitted> fitted = all.subList(1, all.size());
         base = new double[] {NEVER, 0};
         base = new double[] {0, -foreignThreshold(models(fitted, Model::anySubject))};
         Calibration.Platt platt =
@@ -120,7 +122,7 @@ public final class ContextTraining {
 
     /** {@return the trees trained on all folds, with the offsets that {@link #heldOut} found} */
     public Trees fit() {
-        return trees(whole == null ? fit(-1) : whole);
+        return trees(fit(-1));
     }
 
     private Trees trees(Fitted fitted) {
@@ -132,18 +134,18 @@ public final class ContextTraining {
 
     private Fitted fit(int without) {
         return new Fitted(
-                fit(without, table -> table.siteSpam, settings.trees("second-stage.boilerplate")),
-                fit(without, table -> table.foreignProse, settings.trees("second-stage.unrelated")));
+                fit(without, table -> table.siteSpam, "second-stage.boilerplate"),
+                fit(without, table -> table.foreignProse, "second-stage.unrelated"));
     }
 
-    private Trees fit(int without, Function<ContextTable, ColumnTable> part, TreeSpec spec) {
-        ColumnTable all = new ColumnTable(columns);
+    private Trees fit(int without, Function<ContextTable, ColumnTable> part, String ensemble) {
+        ColumnTable all = new ColumnTable(columns, settings.pattern(ensemble + ".hidden-columns"));
         for (int fold = 0; fold < tables.size(); fold++) {
             if (fold != without) {
                 all.addAll(part.apply(tables.get(fold)));
             }
         }
-        return TreeFitter.fit(all, spec, seed);
+        return TreeFitter.fit(all, settings.trees(ensemble), seed);
     }
 
     /** Adds synthetic articles and pages, made of the articles and pages of the fold. */

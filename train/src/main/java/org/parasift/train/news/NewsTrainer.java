@@ -3,19 +3,14 @@ package org.parasift.train.news;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import org.parasift.classify.Link;
 import org.parasift.classify.Model;
-import org.parasift.classify.RunSmoothing;
-import org.parasift.classify.Trees;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureRecipe;
-import org.parasift.features.Knowledge;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
@@ -23,10 +18,8 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TooFewRowsException;
-import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.NewsSettings.Foreign;
-import org.parasift.train.news.NewsSettings.Subject;
 
 /**
  * Trains the first stage of a news model: word vectors from unlabelled articles, linear text scores, and boosted trees
@@ -56,11 +49,16 @@ public final class NewsTrainer {
 
     /** Trains a model with {@code recipe}, and takes the values that it lacks from {@code settings}. */
     static Model fit(NewsData data, UnsupervisedKnowledge known, NewsSettings recipe, Settings settings) {
+        return rows(data, known, recipe, settings).fit(recipe, settings);
+    }
+
+    /** Trains the text scores and extracts the training rows of the trees. */
+    static FirstStageRows rows(NewsData data, UnsupervisedKnowledge known, NewsSettings recipe, Settings settings) {
         NewsData plain = data.withoutMarkdown();
         List<TextScoreFitter.Score> auxiliary = recipe.auxiliaryScores()
                 ? AuxiliaryScores.fit(plain, recipe.textRecipe().compile(), settings)
                 : List.of();
-        return fit(plain.withoutWebPages(), known, auxiliary, recipe, settings);
+        return rows(plain.withoutWebPages(), known, auxiliary, recipe, settings);
     }
 
     /**
@@ -73,7 +71,7 @@ public final class NewsTrainer {
         return fit(data, known.toCurrent(), settings, seed);
     }
 
-    private static Model fit(
+    private static FirstStageRows rows(
             NewsData data,
             UnsupervisedKnowledge known,
             List<TextScoreFitter.Score> auxiliary,
@@ -83,9 +81,12 @@ public final class NewsTrainer {
         Set<RawArticle> spliced = new HashSet<>(SplicingPool.spliced(data, settings));
         List<RawArticle> others =
                 data.raw().stream().filter(raw -> !spliced.contains(raw)).toList();
-        List<Example> sure = recipe.selfWeight() == 0
-                ? List.of()
-                : SelfTraining.label(fit(data, known, auxiliary, recipe.siteSpam(), settings), data, others);
+        List<Example> sure = List.of();
+        if (recipe.selfWeight() != 0) {
+            NewsSettings plain = recipe.siteSpam();
+            sure = SelfTraining.label(
+                    rows(data, known, auxiliary, plain, settings).fit(plain, settings), data, others);
+        }
         TextScoreTraining texts = new TextScoreTraining(data, others, sure, auxiliary, recipe, settings);
         int most = Math.max(
                 recipe.splices(), recipe.foreign().map(Foreign::splices).orElse(0));
@@ -95,10 +96,8 @@ public final class NewsTrainer {
         double pageWeight = settings.number("first-stage.boilerplate.page-weight");
 
         FeatureRecipe features = recipe.recipe();
-        ColumnTable siteSpam =
-                new ColumnTable(recipe.columns(), settings.pattern("first-stage.boilerplate.hidden-columns"));
-        ColumnTable foreignProse =
-                new ColumnTable(recipe.columns(), settings.pattern("first-stage.unrelated.hidden-columns"));
+        ColumnTable siteSpam = new ColumnTable(recipe.columns());
+        ColumnTable foreignProse = new ColumnTable(recipe.columns());
         ColumnTable subjects = new ColumnTable(recipe.columns(), HIDDEN_FROM_SUBJECT);
         for (int fold = 0; fold < texts.folds(); fold++) {
             // Rows get text scores that were trained without their site; others would be too good, and trees would
@@ -118,24 +117,8 @@ public final class NewsTrainer {
             add(subjects, texts.inFold(fold, bySubject), row -> 1, extractor);
             add(subjects, texts.inFold(fold, texts.otherPages), row -> 1, extractor);
         }
-
-        Knowledge knowledge = known.serving().with(texts.without(-1));
-        Trees siteTrees = TreeFitter.fit(siteSpam, recipe.trees(), seed);
-        if (recipe.foreign().isEmpty()) {
-            return Model.trees(features, NewsData.LABELS, Link.SOFTMAX, siteTrees, knowledge);
-        }
-        Foreign how = recipe.foreign().get();
-        Optional<Subject> what = recipe.subject();
-        double bar = -how.factor() * how.offset();
-        double[] base = what.map(of -> new double[] {0, bar, -of.factor() * of.offset()})
-                .orElse(new double[] {0, bar});
-        Trees.Builder all = Trees.builder(recipe.columns(), base)
-                .all(0, siteTrees)
-                .all(1, TreeFitter.fit(foreignProse, how.trees(), seed).times(how.factor()));
-        what.ifPresent(
-                of -> all.all(2, TreeFitter.fit(subjects, of.trees(), seed).times(of.factor())));
-        return Model.trees(features, NewsData.LABELS, Link.EITHER, all.build(), knowledge)
-                .with(new RunSmoothing(1, how.factor() * how.step()));
+        return new FirstStageRows(
+                siteSpam, foreignProse, subjects, known.serving().with(texts.without(-1)));
     }
 
     /** Adds the counted rows, which must be grouped by article, to the training data of an ensemble. */

@@ -55,7 +55,7 @@ record ParagraphStages(
         });
     }
 
-    private UnsupervisedKnowledge wordVectors() throws IOException {
+    UnsupervisedKnowledge wordVectors() throws IOException {
         Map<String, String> inputs = new TreeMap<>(dataKey);
         inputs.put("recipe", UnsupervisedKnowledge.inputs(recipe));
         return Stage.WORD_VECTORS.run(

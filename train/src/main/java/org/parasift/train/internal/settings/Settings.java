@@ -113,8 +113,13 @@ public final class Settings {
 
     /** Returns a copy in which an existing setting has another whole number. */
     public Settings with(String key, long number) {
+        return with(key, Long.toString(number));
+    }
+
+    /** Returns a copy in which an existing setting has another value, written as in a settings file. */
+    public Settings with(String key, String text) {
         SortedMap<String, String> changed = new TreeMap<>(values);
-        changed.replace(key, value(key), normalize("settings", new Property(0, key, Long.toString(number))));
+        changed.replace(key, value(key), normalize("settings", new Property(0, key, text)));
         return new Settings(changed);
     }
 
