@@ -19,6 +19,7 @@ import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.data.TrainingFiles;
+import org.parasift.train.internal.settings.Pruning;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.language.LanguageIdData;
 import org.parasift.train.news.internal.language.LanguageIdTraining;
@@ -196,7 +197,7 @@ final class BuiltInStages {
     }
 
     private Model assemble(Model paragraphs, MarkupModel languages, Model topic, Model identifier) {
-        Model model = paragraphs
+        Model model = Pruning.apply(paragraphs, settings)
                 .withOtherLanguages(languages)
                 .withTopicModel(topic.topicModel().orElseThrow());
         Map<String, String> manifest = new TreeMap<>(paragraphs.manifest());
