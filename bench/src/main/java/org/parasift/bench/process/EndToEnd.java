@@ -1,23 +1,19 @@
 package org.parasift.bench.process;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.parasift.bench.process.ProcessTimer.Task;
+import org.parasift.bench.process.ProcessTimer.Workload;
 import org.parasift.bench.report.BenchException;
-import org.parasift.bench.report.Comparison;
 import org.parasift.bench.report.Measurement;
 import org.parasift.bench.report.Report;
 import org.parasift.bench.report.RunInfo;
@@ -84,104 +80,49 @@ public record EndToEnd(
         }
     }
 
-    /** A command to time; {@code what} names it in the raw results. */
-    private record Task(Competitor system, String what, String name, String label, List<String> command) {}
-
     private Report run(RunInfo info, int trainings, Path folder, Consumer<String> say) throws IOException {
         Competitor.Inputs inputs = Competitor.Inputs.write(folder, LabelledText.shuffled(train));
         List<String> expected = writeTexts(inputs.texts());
         long trainBytes = LabelledText.utf8Bytes(train);
-        Timer timer = new Timer(folder, JsonNodeFactory.instance.arrayNode(), say);
+        ProcessTimer timer = new ProcessTimer(folder.resolve("printed"), say);
         List<Measurement> all = new ArrayList<>();
 
-        List<Task> training = competitors.stream()
-                .filter(Competitor::trains)
+        List<Competitor> trainers =
+                competitors.stream().filter(Competitor::trains).toList();
+        List<Task> training = trainers.stream()
                 .map(it -> new Task(
-                        it, "train", it.name(), it.trainLabel(), it.train().apply(inputs)))
+                        it.name(),
+                        it.trainLabel(),
+                        it.ours(),
+                        it.train().apply(inputs),
+                        printed -> Map.of("model MB", ProcessTimer.megabytes(Files.size(it.model(inputs))))))
                 .toList();
-        for (Timing timing : timer.run(training, trainings, List.of())) {
-            timing.columns.put("model MB", megabytes(Files.size(timing.task.system.model(inputs))));
-            all.add(timing.measurement("train", TRAIN, trainBytes, train.size()));
-        }
+        all.addAll(timer.measure(
+                new Workload("EndToEnd train", TRAIN, trainBytes, "texts", train.size()), training, trainings));
 
         List<Task> predicting = competitors.stream()
                 .map(it -> new Task(
-                        it, "predict", it.name(), it.label(), it.predict().apply(inputs)))
+                        it.name(),
+                        it.label(),
+                        it.ours(),
+                        it.predict().apply(inputs),
+                        printed -> Map.of(
+                                "right",
+                                String.format(
+                                        Locale.ROOT, "%.4f", (double) it.right(printed, expected) / expected.size()))))
                 .toList();
-        for (Timing timing : timer.run(predicting, pairs, expected)) {
-            all.add(timing.measurement("predict", PREDICT, Files.size(inputs.texts()), expected.size()));
-        }
+        long textBytes = Files.size(inputs.texts());
+        all.addAll(timer.measure(
+                new Workload("EndToEnd predict", PREDICT, textBytes, "texts", expected.size()), predicting, pairs));
 
-        List<Task> evaluating = training.stream()
-                .map(Task::system)
+        List<Task> evaluating = trainers.stream()
                 .filter(Competitor::ours)
                 .flatMap(it -> Stream.of("evaluate", "classify")
-                        .map(name -> new Task(it, name, name, "parasift " + name, it.onTrainingRows(name, inputs))))
+                        .map(name -> new Task(name, "parasift " + name, true, it.onTrainingRows(name, inputs))))
                 .toList();
-        for (Timing timing : timer.run(evaluating, pairs, List.of())) {
-            all.add(timing.measurement("evaluate", EVALUATE, trainBytes, train.size()));
-        }
-        return new Report(info, all, timer.raw);
-    }
-
-    private record Timer(Path folder, ArrayNode raw, Consumer<String> say) {
-        /** Runs the tasks in interleaved rounds, and scores their output if labels are expected. */
-        List<Timing> run(List<Task> tasks, int rounds, List<String> expected) throws IOException {
-            Path printed = folder.resolve("printed");
-            List<Timing> timings = tasks.stream()
-                    .map(task -> new Timing(task, new ArrayList<>(), new TreeMap<>()))
-                    .toList();
-            for (int round = 1; round <= rounds; round++) {
-                for (Timing timing : timings) {
-                    Task task = timing.task;
-                    say.accept(task.system.name() + ": " + task.what + ", " + round + " of " + rounds);
-                    ProcessRun run = ProcessRun.of(task.command, printed);
-                    timing.runs.add(run);
-                    raw.addObject()
-                            .put("system", task.system.name())
-                            .put("what", task.what)
-                            .put("seconds", run.seconds())
-                            .put("cpuSeconds", run.cpuSeconds())
-                            .put("peakBytes", run.peakBytes());
-                    if (!expected.isEmpty()) {
-                        double accuracy = (double) task.system.right(printed, expected) / expected.size();
-                        timing.columns.put("right", String.format(Locale.ROOT, "%.4f", accuracy));
-                    }
-                }
-            }
-            return timings;
-        }
-    }
-
-    private record Timing(Task task, List<ProcessRun> runs, Map<String, String> columns) {
-        Measurement measurement(String group, String question, long bytes, long texts) {
-            DoubleSummaryStatistics seconds = runs.stream().collect(Collectors.summarizingDouble(ProcessRun::seconds));
-            double median = median(ProcessRun::seconds);
-            String range = runs.size() == 1 ? "%.2f" : "%.2f (%.2f–%.2f)";
-            columns.put("seconds", String.format(Locale.ROOT, range, median, seconds.getMin(), seconds.getMax()));
-            columns.put("CPU s", String.format(Locale.ROOT, "%.2f", median(ProcessRun::cpuSeconds)));
-            columns.put("peak MB", megabytes((long) median(ProcessRun::peakBytes)));
-            double megabytes = bytes / 1e6;
-            return new Measurement(
-                    "EndToEnd " + group,
-                    question,
-                    task.name,
-                    task.label,
-                    task.system.ours(),
-                    "MB/s",
-                    megabytes / median,
-                    megabytes / seconds.getMax(),
-                    megabytes / seconds.getMin(),
-                    "texts",
-                    texts / median,
-                    -1,
-                    -1,
-                    columns);
-        }
-
-        private double median(ToDoubleFunction<ProcessRun> value) {
-            return Comparison.median(runs.stream().mapToDouble(value).toArray());
-        }
+        all.addAll(timer.measure(
+                new Workload("EndToEnd evaluate", EVALUATE, trainBytes, "texts", train.size()), evaluating, pairs));
+        return new Report(info, all, timer.raw());
     }
 
     /** Repeats the texts until the file is large enough, and returns their labels. */
@@ -213,9 +154,5 @@ public record EndToEnd(
                                 .strip()))
                 .filter(row -> row.text().codePoints().anyMatch(Character::isLetterOrDigit))
                 .toList();
-    }
-
-    private static String megabytes(long bytes) {
-        return bytes == 0 ? "–" : String.format(Locale.ROOT, "%.1f", bytes / 1e6);
     }
 }

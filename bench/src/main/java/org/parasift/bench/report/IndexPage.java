@@ -27,6 +27,7 @@ public record IndexPage(List<StoredReport> reports) {
             "segments",
             "topic",
             "language-id",
+            "release",
             "builtin",
             "tokenizers",
             "",

@@ -17,6 +17,7 @@ public final class SpeedPage {
     private static final Map<String, String> TITLES = Map.of(
             "Tokenizers", "Tokenizer speed",
             "BuiltIn", "Built-in model speed",
+            "Clean", "Cleaning speed",
             "Pages", "HTML extraction speed",
             "Score", "Linear model speed",
             "EndToEnd", "End-to-end speed");
@@ -40,14 +41,22 @@ public final class SpeedPage {
             String name = section.size() == 1 ? first.group() : benchmark(first);
             tables.add(table(section, (tables.isEmpty() ? "" : finding(section) + " ") + "Benchmark: `" + name + "`."));
         }
-        boolean programs = report.measurements().stream().allMatch(SpeedPage::isProgram);
-        String text = (programs
-                        ? "Bars show the median of whole processes, including start-up. Error bars span the slowest to the fastest run."
-                        : "Bars show the mean. Error bars are JMH's 99.9% confidence intervals, or the range of fewer than six samples.")
+        String text = describeBars(report.measurements())
                 + " Speedup is how many times as fast Parasift is. Compare speeds only within one table.";
         List<List<Measurement>> lead = sections.isEmpty() ? List.of() : sections.get(0);
         String finding = lead.isEmpty() ? "" : finding(lead);
         return new ReportPage(title(report.run(), lead), text, conditions(report.run()), tables, finding, "");
+    }
+
+    private static String describeBars(List<Measurement> all) {
+        if (all.stream().allMatch(SpeedPage::isProgram)) {
+            return "Bars show the median of whole processes, including start-up. Error bars span the slowest to the fastest run.";
+        }
+        String jmh =
+                "Bars show the mean. Error bars are JMH's 99.9% confidence intervals, or the range of fewer than six samples.";
+        return all.stream().noneMatch(SpeedPage::isProgram)
+                ? jmh
+                : jmh + " For whole processes, they show the median and the range.";
     }
 
     /** Names the page after its first benchmark, its input file and the JDK. */

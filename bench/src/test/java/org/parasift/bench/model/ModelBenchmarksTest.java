@@ -13,6 +13,7 @@ import org.parasift.bench.BenchmarkMethods;
 import org.parasift.bench.text.Counters;
 import org.parasift.bench.text.LabelledText;
 import org.parasift.bench.text.NewsText;
+import org.parasift.classify.ArticleCleaner;
 import org.parasift.classify.ParagraphClassifier;
 import org.parasift.classify.Verdict;
 import org.parasift.token.Tokenizer;
@@ -43,6 +44,7 @@ class ModelBenchmarksTest {
                 .containsExactlyInAnyOrder("parasift", "tribuo", "tribuoUniversal");
         assertThat(BenchmarkMethods.of(BuiltInBench.class))
                 .containsExactlyInAnyOrder("parasift", "parasiftVerdicts", "parasiftColumns");
+        assertThat(BenchmarkMethods.of(CleanBench.class)).containsExactly("parasift");
         assertThat(BenchmarkMethods.of(TreesBench.class))
                 .containsExactlyInAnyOrder("parasift", "completeTrees", "nodeByNode");
         assertThat(BenchmarkMethods.of(SaveBench.class)).containsExactlyInAnyOrder("parasift", "tribuo");
@@ -120,6 +122,17 @@ class ModelBenchmarksTest {
         }
         assertThat(BenchmarkMethods.call(new FitBench(), "tribuoUniversal", new Counters()))
                 .isGreaterThan(tribuos / 2);
+    }
+
+    @Test
+    void cleanBenchCountsWhatTheCleanerKeeps() {
+        long kept = NewsText.articles().stream()
+                .mapToLong(article ->
+                        ArticleCleaner.builtIn().clean(article.text()).text().length())
+                .sum();
+        assertThat(BenchmarkMethods.call(new CleanBench(), "parasift", new Counters()))
+                .isPositive()
+                .isEqualTo(kept);
     }
 
     @Test
