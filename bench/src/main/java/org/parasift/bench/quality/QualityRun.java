@@ -95,12 +95,8 @@ public record QualityRun(
         OtherLanguageTraining languages = new OtherLanguageTraining(folder, labels, all, seed);
         tables.addAll(OtherLanguages.tables(languages, decisions.applyTo(models.get(folds)), seed));
         progress.accept("hand-set rules");
-        List<String> foreign = languages.texts().stream()
-                .flatMap(text -> text.rows().stream())
-                .filter(row ->
-                        row.counts() && !NewsData.isSpam(row) && row.text().length() > QUOTATION)
-                .map(Example::text)
-                .toList();
+        List<String> foreign = quotations(
+                languages.texts().stream().flatMap(text -> text.rows().stream()).toList());
         tables.add(RuleAblation.table(results, foreign));
         tables.add(spliced(results));
         tables.add(unseen.seeds(CorpusReader.readSeeds(seeds)));
@@ -122,6 +118,15 @@ public record QualityRun(
                 .withFinding(
                         "On older articles from held-out sites, spam F1 is %.3f and on-topic recall is %.1f%%.",
                         older.f1().value(), 100 * older.kept().value());
+    }
+
+    /** Selects the story paragraphs that synthetic articles can quote. */
+    static List<String> quotations(List<Example> rows) {
+        return rows.stream()
+                .filter(row ->
+                        row.counts() && !NewsData.isSpam(row) && row.text().length() > QUOTATION)
+                .map(Example::text)
+                .toList();
     }
 
     private static Model withoutSecondTrees(Model model) {

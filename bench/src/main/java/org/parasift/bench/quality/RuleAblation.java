@@ -37,8 +37,7 @@ final class RuleAblation {
         rows.add(row("none", models.stream(), real, synthetic));
         for (FixedRule rule : FixedRule.values()) {
             if (!rule.isForMarkup()) {
-                String name = rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-                rows.add(row(name, models.stream().map(model -> model.without(rule)), real, synthetic));
+                rows.add(row(name(rule), models.stream().map(model -> model.without(rule)), real, synthetic));
             }
         }
         return new Table(
@@ -47,6 +46,11 @@ final class RuleAblation {
                         + " defects that the rules are meant for; most come from the generators used in training.",
                 "Rule switched off | Real: story lost | Real: spam kept | Synthetic: story lost | Synthetic: spam kept",
                 rows);
+    }
+
+    /** Returns the name of a rule in reports. */
+    static String name(FixedRule rule) {
+        return rule.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
     private static List<Object> row(
