@@ -152,12 +152,13 @@ record ModelVariant(String name, Settings settings) {
 
     /** Reduces an ensemble to a constant in the first stage, or to a rescaled first-stage score in the second. */
     private static ModelVariant without(String name, Settings reference, String ensemble, String hidden) {
-        return new ModelVariant(
-                name,
-                reference
-                        .with(ensemble + ".hidden-columns", hidden)
-                        .with(ensemble + ".rounds", 10)
-                        .with(ensemble + ".learning-rate", "0.9"));
+        Settings settings = reference.with(ensemble + ".hidden-columns", hidden);
+        if (ensemble.startsWith("first")) {
+            settings = settings.with(ensemble + ".rounds", 10).with(ensemble + ".learning-rate", "0.9");
+        } else {
+            settings = settings.with(ensemble + ".rounds", 40).with(ensemble + ".depth", 2);
+        }
+        return new ModelVariant(name, settings);
     }
 
     /** Halves the number of trees, and compensates with a higher learning rate. */
