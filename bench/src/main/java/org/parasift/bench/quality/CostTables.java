@@ -95,6 +95,7 @@ final class CostTables {
                 + " | Repeated titles removed | Synthetic: spam removed | Synthetic: story kept";
         List<Table> tables = new ArrayList<>();
         byKind.forEach((kind, cells) -> tables.add(new Table(kind, tables.isEmpty() ? method() : "", head, cells)));
+        tables.set(0, tables.get(0).withChart("Time (% of the reference), lower is better", "Time", "Variant"));
         tables.add(otherModels());
         tables.add(pageRules());
         return tables;
@@ -128,7 +129,8 @@ final class CostTables {
     }
 
     private static TableValue relative(double[] times, int row) {
-        return TableValue.formatted("%.0f%%", 100 * times[row] / times[0]);
+        long percent = Math.round(100 * times[row] / times[0]);
+        return new TableValue(percent + "%", (double) percent, true, false);
     }
 
     private static TableValue percent(double fraction) {
