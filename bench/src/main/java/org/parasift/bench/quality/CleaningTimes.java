@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Times several cleaners on the same inputs, precisely enough to show differences of 1%. The cleaners take turns in
+ * Times several cleaners on the same inputs. The cleaners take turns in
  * every round. Each input counts with its fastest round, which removes the delays caused by other processes and by
  * garbage collection.
  */
