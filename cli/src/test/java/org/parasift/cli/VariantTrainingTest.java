@@ -3,6 +3,7 @@ package org.parasift.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.parasift.cli.XGBoostAssumption.assumeXGBoost;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.parasift.classify.Model;
-import org.parasift.classify.Trees;
+import org.parasift.classify.ModelFile;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.internal.settings.VariantTrainer;
@@ -24,7 +25,7 @@ import org.parasift.train.news.NewsFolds;
 @Tag("slow")
 class VariantTrainingTest {
     @Test
-    void sharedRowsGiveTheSameTreesAsTrainingFromScratch(@TempDir Path folder) throws IOException {
+    void sharedRowsGiveTheSameModelsAsTrainingFromScratch(@TempDir Path folder) throws IOException {
         assumeXGBoost();
         Path data = BuiltInTrainingFiles.data(folder.resolve("data"));
         LabelFiles labels = LabelFiles.in(BuiltInTrainingFiles.labels(folder.resolve("labels")));
@@ -33,14 +34,14 @@ class VariantTrainingTest {
                         Files.writeString(folder.resolve("small.properties"), BuiltInTrainingFiles.SMALL_SETTINGS))
                 .with("first-stage.omitted-features", "");
         VariantTrainer shared = trainer(folds, reference);
-        List<Trees> unchanged = secondTrees(shared.models(reference));
+        byte[] unchanged = bytes(shared.models(reference));
 
         for (Settings variant : List.of(
                 reference.with("first-stage.omitted-features", "position"),
                 reference.with("second-stage.boilerplate.hidden-columns", "context:.*"))) {
-            assertThat(secondTrees(shared.models(variant)))
+            assertThat(bytes(shared.models(variant)))
                     .isNotEqualTo(unchanged)
-                    .isEqualTo(secondTrees(trainer(folds, variant).models(variant)));
+                    .isEqualTo(bytes(trainer(folds, variant).models(variant)));
         }
     }
 
@@ -48,7 +49,11 @@ class VariantTrainingTest {
         return BuiltInTraining.variants(folds, reference, StageCache.in(Optional.empty(), message -> {}));
     }
 
-    private static List<Trees> secondTrees(List<Model> models) {
-        return models.stream().map(model -> model.secondTrees().orElseThrow()).toList();
+    private static byte[] bytes(List<Model> models) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (Model model : models) {
+            ModelFile.write(model, out);
+        }
+        return out.toByteArray();
     }
 }
