@@ -129,7 +129,16 @@ public final class Browser implements AutoCloseable {
     void reload() throws InterruptedException {
         value("window.stale = true");
         call("Page.reload", JSON.createObjectNode());
-        await("!window.stale && document.readyState === 'complete'");
+        String loaded = "!window.stale && document.readyState === 'complete'";
+        try {
+            await(loaded);
+        } catch (AssertionError e) {
+            // The browser cancels an evaluation that is under way when it replaces the page.
+            if (!String.valueOf(e.getMessage()).contains("Inspected target navigated")) {
+                throw e;
+            }
+            await(loaded);
+        }
     }
 
     /** Prefers dark or light colours. */
