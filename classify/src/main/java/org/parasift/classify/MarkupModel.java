@@ -27,7 +27,12 @@ import org.parasift.classify.internal.tree.Ensemble;
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "WORD", "OMIT", "MANI");
+
+    /** The manifest key of text models that use the current built-in markup model, rather than that of release 0.3.0. */
+    static final String RELEASE_KEY = "markup.release";
+
     private static @Nullable MarkupModel builtIn;
+    private static @Nullable MarkupModel legacy;
 
     private final BlockModel blocks;
     private final SortedMap<String, String> manifest;
@@ -43,6 +48,17 @@ public final class MarkupModel {
             builtIn = BuiltIn.read("markup.psm", MarkupModel::read);
         }
         return builtIn;
+    }
+
+    /** Returns the built-in markup model that a text model with this manifest was saved with, so that its predictions stay the same. */
+    static synchronized MarkupModel builtInFor(Map<String, String> manifest) {
+        if (manifest.containsKey(RELEASE_KEY)) {
+            return builtIn();
+        }
+        if (legacy == null) {
+            legacy = BuiltIn.read("markup-0.3.0.psm", MarkupModel::read);
+        }
+        return legacy;
     }
 
     /**

@@ -108,7 +108,9 @@ public final class ParagraphClassifier {
                 model,
                 new Analyzers(model.pipeline()::analyzer),
                 ArticleSettings.DEFAULT,
-                model.usesMarkup() ? new Markup(MarkupModel::builtIn, false, null) : Markup.NONE,
+                model.usesMarkup()
+                        ? new Markup(() -> MarkupModel.builtInFor(model.manifest()), false, null)
+                        : Markup.NONE,
                 () -> "");
     }
 

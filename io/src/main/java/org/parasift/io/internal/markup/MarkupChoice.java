@@ -38,7 +38,8 @@ public final class MarkupChoice implements Serializable {
         }
         ParagraphClassifier own = bodyOnly ? classifier.bodyOnly() : classifier;
         if (model.length == 0) {
-            return own.withMarkup(MarkupModel::builtIn);
+            // A stored model may use an earlier built-in markup model.
+            return own.model().usesMarkup() ? own : own.withMarkup(MarkupModel::builtIn);
         }
         MarkupModel parsed = parse(model);
         return own.withMarkup(() -> parsed);
