@@ -2,6 +2,7 @@ package org.parasift.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.classify.MarkupModel;
@@ -51,6 +53,23 @@ class ReleasedModelsTest {
                     .containsExactlyElementsOf(
                             new String(expected.readAllBytes(), UTF_8).lines().toList());
         }
+    }
+
+    /** The expected probability is the output of release 0.3.0. */
+    @Test
+    void aShortLineAmongCommentsKeepsItsScore() throws IOException, InterruptedException {
+        MarkupModel markup = MarkupModel.read(resource("9c881a35", "markup.psm"));
+        WebPage page;
+        try (InputStream html =
+                Objects.requireNonNull(getClass().getResourceAsStream("/released-models/comments.html"))) {
+            page = ArticleIO.fromHtml(new String(html.readAllBytes(), UTF_8));
+        }
+        List<Verdict> predictions = ParagraphClassifier.of(ModelFile.read(resource("9c881a35", "news.psm")))
+                .anyTopic()
+                .withMarkup(() -> markup)
+                .forPage(page)
+                .classify(page.article());
+        assertThat(predictions.get(predictions.size() - 1).probability("spam")).isCloseTo(0.620440, within(1e-6));
     }
 
     /** Returns one line per input and paragraph. */

@@ -27,7 +27,7 @@ public record BlockModel(Ensemble first, Ensemble second, Set<FixedRule> omitted
     }
 
     /** Returns whether the second stage has {@link PooledColumns}. */
-    private boolean isPooled() {
+    boolean isPooled() {
         return second.columns().contains("branch:size");
     }
 

@@ -40,11 +40,23 @@ public final class BlockScores {
             story[i] = learned[i] < 0;
         }
         this.parts = rows.parts(uses(FixedRule.ONLY_PROSE) ? rescue(story) : story);
-        for (int i = 0; i < parts.length && !model.omittedRules().isEmpty(); i++) {
-            if ((parts[i].isStory() || parts[i].isSpam()) && !uses(FixedRule.valueOf(parts[i].name()))) {
+        for (int i = 0; i < parts.length; i++) {
+            if (!applies(parts[i], story[i])) {
                 parts[i] = Part.NONE;
             }
         }
+    }
+
+    /** Returns whether the model applies the rule for a part to a block that it does or does not score as story. */
+    private boolean applies(Part part, boolean isStory) {
+        if (!part.isStory() && !part.isSpam()) {
+            return true;
+        }
+        // Models up to release 0.3.0, which are not pooled, keep their own score for the other comments.
+        if (part == Part.COMMENT && !isStory && !model.isPooled()) {
+            return false;
+        }
+        return uses(FixedRule.valueOf(part.name()));
     }
 
     private boolean uses(FixedRule rule) {
