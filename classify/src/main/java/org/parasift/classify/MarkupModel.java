@@ -31,6 +31,9 @@ public final class MarkupModel {
     /** The manifest key of text models that use the current built-in markup model, rather than that of release 0.3.0. */
     static final String RELEASE_KEY = "markup.release";
 
+    /** The first release with the current built-in markup model. */
+    static final String RELEASE = "0.4.0";
+
     private static @Nullable MarkupModel builtIn;
     private static @Nullable MarkupModel legacy;
 

@@ -290,7 +290,7 @@ public final class Model {
     public Model withBuiltInMarkup() {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.put("markup", "built-in");
-        manifest.put(MarkupModel.RELEASE_KEY, "0.4.0");
+        manifest.put(MarkupModel.RELEASE_KEY, MarkupModel.RELEASE);
         return withManifest(manifest);
     }
 

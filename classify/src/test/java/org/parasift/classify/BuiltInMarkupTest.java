@@ -2,6 +2,9 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.util.HexFormat;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +13,16 @@ class BuiltInMarkupTest {
     void aNewModelUsesTheCurrentMarkupModel() {
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
         assertThat(MarkupModel.builtInFor(model.manifest())).isSameAs(MarkupModel.builtIn());
+    }
+
+    @Test
+    void theMarkupModelThatStoredModelsReferToIsUnchanged() throws Exception {
+        try (InputStream file = MarkupModel.class.getResourceAsStream("markup.psm")) {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(file.readAllBytes());
+            assertThat(HexFormat.of().formatHex(hash))
+                    .as("markup.psm of release %s; to replace it, see docs/guides/retraining.md", MarkupModel.RELEASE)
+                    .isEqualTo("7b266a834aa91b75daebe1ac793866e802e80a7178fdda885bd2c34e3f207cf0");
+        }
     }
 
     @Test

@@ -9,6 +9,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.parasift.classify.Model;
+import org.parasift.classify.ModelFile;
+import org.parasift.classify.ParagraphClassifier;
 import org.parasift.cli.command.ExitCode;
 
 class FineTunedModelTest {
@@ -83,6 +86,26 @@ class FineTunedModelTest {
         assertThat(run("inspect", tuned).out()).contains("fine-tuning  ");
         run("adapt", "--unlabelled", Run.SEEDS, "-m", model, "-o", root.resolve("site.psm"));
         assertThat(run("inspect", root.resolve("site.psm")).out()).contains("fine-tuning  ");
+    }
+
+    @Test
+    void fineTuningKeepsTheMarkupModelOfItsBase() throws IOException {
+        Model base = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
+        ModelFile.write(base, root.resolve("markup-base.psm"));
+        run(
+                "adapt",
+                labelled(),
+                "--unlabelled",
+                Run.SEEDS,
+                "-m",
+                root.resolve("markup-base.psm"),
+                "--anyway",
+                "-o",
+                root.resolve("markup-tuned.psm"));
+        assertThat(ModelFile.read(root.resolve("markup-tuned.psm")).manifest())
+                .containsKey("fineTuning.paragraphs")
+                .containsEntry("markup", "built-in")
+                .containsEntry("markup.release", base.manifest().get("markup.release"));
     }
 
     @Test
