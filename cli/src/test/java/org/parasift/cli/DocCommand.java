@@ -17,8 +17,7 @@ import java.util.stream.Stream;
  */
 record DocCommand(Path page, int line, String text, List<String> shown) {
     /** Words in capitals stand for what the reader has; {@code DIR} is a folder of that name. */
-    private static final Map<String, String> PLACEHOLDERS =
-            Map.of("MODEL", "articles.psm", "COMMAND", "clean", "RELEASE", ".");
+    private static final Map<String, String> PLACEHOLDERS = Map.of("MODEL", "articles.psm", "COMMAND", "clean");
 
     private static final String PROGRAM = "(?:[A-Z_]+=\\S+ )*(?:\\./)?(?:parasift|mvnw|git|spark-submit)";
     private static final String OTHERS = "java [^`]*\\.(?:java|jar)[^`]*|for \\w+ in [^`]*; do [^`]*|\\S+\\.sh [^`]*";

@@ -79,9 +79,7 @@ final class CostTables {
     String finding() {
         return String.format(
                 Locale.ROOT,
-                "The built-in settings take %.0f%% of the time of a model with every part, at an average precision of"
-                        + " %.3f compared with %.3f.",
-                100 * seconds[1] / seconds[0],
+                "Average precision is %.3f with the built-in settings, and %.3f with every optional part.",
                 rows.get(1).accuracy.articles().averagePrecision(),
                 rows.get(0).accuracy.articles().averagePrecision());
     }
