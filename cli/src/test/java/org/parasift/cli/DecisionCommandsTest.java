@@ -231,7 +231,7 @@ class DecisionCommandsTest {
         Run tune = Run.in(root, rows, "tune", "-", "-m", model, "--min-kept", "0.9");
         assertThat(tune.out()).contains("12 paragraphs (6 spam) in 1 article", leftOut);
         Run compare = Run.in(root, rows, "compare", model, model, "-");
-        assertThat(compare.out()).contains("12 paragraphs in 1 article", leftOut);
+        assertThat(compare.out()).contains("12 paragraphs in 1 article", leftOut.replace("the model", "either model"));
         assertThat(Run.in(root, rows, "evaluate", "-", "-m", model).out())
                 .contains("12 paragraphs scored", "excluded: 5 articles that the model was trained on: 000_");
         for (Object[] verb : new Object[][] {

@@ -51,8 +51,13 @@ public final class Figures {
 
     /** Lists the articles excluded because the model was trained on them, truncating a long list. */
     public static String trainedOn(List<String> articles) {
+        return trainedOn("the model", articles);
+    }
+
+    /** Does the same with another subject, such as {@code either model}. */
+    public static String trainedOn(String subject, List<String> articles) {
         int more = articles.size() - MOST_NAMES;
-        return count(articles.size(), "article") + " that the model was trained on: "
+        return count(articles.size(), "article") + " that " + subject + " was trained on: "
                 + String.join(", ", articles.subList(0, Math.min(articles.size(), MOST_NAMES)))
                 + (more > 0 ? " and " + count(more, "other") : "");
     }

@@ -168,7 +168,7 @@ public final class CompareCommand extends BaseCommand {
                 + (corpus.plain() ? "" : " in " + Figures.count(comparison.articles(), "article"))
                 + independent(comparison)
                 + "\n"
-                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn(leftOut) + "\n") + "\n"
+                + (leftOut.isEmpty() ? "" : "excluded  " + Figures.trainedOn("either model", leftOut) + "\n") + "\n"
                 + ComparisonText.figures(comparison, "A", "B");
     }
 
