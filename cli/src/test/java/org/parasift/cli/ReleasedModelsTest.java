@@ -45,7 +45,7 @@ class ReleasedModelsTest {
             """;
 
     @ParameterizedTest
-    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35"})
+    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3"})
     void keepsItsPredictions(String release) throws IOException, InterruptedException {
         try (InputStream expected =
                 Objects.requireNonNull(getClass().getResourceAsStream("/released-models/" + release + ".txt"))) {
