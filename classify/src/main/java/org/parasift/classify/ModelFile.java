@@ -4,13 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Function;
+import org.parasift.classify.internal.file.Destination;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.format.ModelContainer;
 
 /**
@@ -19,43 +17,34 @@ import org.parasift.classify.internal.format.ModelContainer;
  * proportional to the file size. The same model always gives the same bytes.
  */
 public final class ModelFile {
-
-    /** The longest chain of symbolic links that operating systems follow. */
-    private static final int MAX_LINKS = 40;
-
     private ModelFile() {}
 
     /**
-     * Writes a model, replacing an existing file atomically. A symbolic link is preserved and its target is replaced.
+     * Writes a model, replacing an existing file atomically. The file keeps its permissions, and its owner where
+     * the system allows it. A symbolic link is preserved and its target is replaced. A pipe, device or descriptor, such as
+     * {@code /dev/stdout}, is written directly.
      *
      * @param model the model
      * @param file the destination
      * @throws IOException if writing fails
      */
     public static void write(Model model, Path file) throws IOException {
-        Path target = file.toAbsolutePath();
-        for (int links = 0; links < MAX_LINKS && Files.isSymbolicLink(target); links++) {
-            target = target.resolveSibling(Files.readSymbolicLink(target));
-        }
-        Path directory = target.getParent();
-        if (directory != null && !Files.isDirectory(directory)) { // which may be a link to one
-            Files.createDirectories(directory);
-        }
-        if (Files.exists(target) && !Files.isRegularFile(target)) {
-            Files.write(target, bytes(model)); // a pipe or a device, which cannot be replaced
+        if (Destination.isStream(file)) {
+            try (OutputStream out = Destination.openStream(file)) {
+                out.write(bytes(model));
+            }
             return;
         }
-        Path partial = target.resolveSibling(target.getFileName() + ".partial");
+        Path target = Destination.linked(file);
+        Path folder = FileReplacement.folderOf(target);
+        if (!Files.isDirectory(folder)) { // which may be a link to one
+            Files.createDirectories(folder);
+        }
+        Path partial = FileReplacement.preparePartial(target);
         try {
-            try (FileChannel out = FileChannel.open(
-                    partial,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.WRITE)) {
-                Channels.newOutputStream(out).write(bytes(model));
-                out.force(false); // some systems tell only then that the disk is full
-            }
-            Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+            Files.write(partial, bytes(model));
+            FileReplacement.flush(partial);
+            FileReplacement.replace(partial, target);
         } finally {
             Files.deleteIfExists(partial);
         }

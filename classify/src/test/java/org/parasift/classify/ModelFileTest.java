@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -17,6 +18,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -145,6 +148,16 @@ class ModelFileTest {
         Path linked = Files.createSymbolicLink(folder.resolve("linked"), models);
         ModelFile.write(Models.articles(), linked.resolve("april.psm"));
         assertThat(models.resolve("april.psm")).isRegularFile();
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aPrivateModelStaysPrivate(@TempDir Path folder) throws IOException {
+        Path file = Files.createFile(folder.resolve("model.psm"));
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+        ModelFile.write(Models.articles(), file);
+        assertThat(ModelFile.read(file).labels()).isEqualTo(Models.articles().labels());
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-r-----"));
     }
 
     /** A server may read while another model is written. */

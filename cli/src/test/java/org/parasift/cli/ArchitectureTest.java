@@ -21,6 +21,7 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import java.nio.file.Files;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Decision;
@@ -34,6 +35,7 @@ import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.classify.internal.segment.Pass;
 import org.parasift.cli.command.Verbs;
 
@@ -206,6 +208,14 @@ class ArchitectureTest {
             .that()
             .resideOutsideOfPackage("org.parasift.cli..")
             .should(GeneralCodingRules.ACCESS_STANDARD_STREAMS);
+
+    /** Any other rename could lose a file's permissions. */
+    @ArchTest
+    static final ArchRule filesAreReplacedInOnePlace = noClasses()
+            .that()
+            .doNotBelongToAnyOf(FileReplacement.class)
+            .should()
+            .callMethodWhere(target(owner(type(Files.class))).and(target(nameMatching("move"))));
 
     @ArchTest
     static final ArchRule onlyMainExits = noClasses()

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.Destination;
 import org.parasift.train.eval.Tuning;
 import org.parasift.train.io.Charsets;
 import picocli.CommandLine.ITypeConverter;
@@ -109,7 +110,10 @@ public final class OptionValues {
         }
     }
 
-    /** An output file. A path that ends with a slash is a folder, in which the file gets a default name. */
+    /**
+     * An output file. A path that ends with a slash is a folder, in which the file gets a default name. {@code /dev/stdout} is the
+     * same as {@code -}, so that the command's summary moves to standard error.
+     */
     abstract static class OutputPath implements ITypeConverter<Path> {
         private final String usual;
 
@@ -119,7 +123,8 @@ public final class OptionValues {
 
         @Override
         public final Path convert(String value) {
-            return isFolder(value) ? Path.of(value).resolve(usual) : Path.of(value);
+            Path path = isFolder(value) ? Path.of(value).resolve(usual) : Path.of(value);
+            return Destination.isStandardOutput(path) ? Path.of("-") : path;
         }
     }
 

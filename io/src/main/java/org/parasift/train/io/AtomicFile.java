@@ -10,27 +10,33 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.Destination;
+import org.parasift.classify.internal.file.FileReplacement;
 
 /**
  * Replaces a file in one step once its new content is complete. Until then the content is in {@code NAME.partial},
- * locked against other runs. Symbolic links are followed and kept. Devices and pipes are written directly.
+ * locked against other runs. An existing file is replaced only after the content is on disk. It keeps its permissions, and its
+ * owner where the system allows it. Symbolic links are followed and kept. Devices, pipes and descriptors such as {@code
+ * /dev/stdout} are written directly.
  */
 public final class AtomicFile implements AutoCloseable {
-    /** The maximum length of a chain of symbolic links. */
-    private static final int MOST_LINKS = 40;
-
     private final Path file;
-    private final Path partial;
-    private final FileChannel channel;
-    private final boolean lineOpen;
+    private final OutputStream stream;
 
-    private AtomicFile(Path file, Path partial, FileChannel channel, boolean lineOpen) {
+    /** Null if the output is written directly. */
+    private final @Nullable Partial partial;
+
+    private boolean flushesName;
+
+    /** The locked file with the new content. */
+    private record Partial(Path path, FileChannel channel, boolean lineOpen) {}
+
+    private AtomicFile(Path file, OutputStream stream, @Nullable Partial partial) {
         this.file = file;
+        this.stream = stream;
         this.partial = partial;
-        this.channel = channel;
-        this.lineOpen = lineOpen;
     }
 
     /** Writes the content of a file. */
@@ -52,18 +58,12 @@ public final class AtomicFile implements AutoCloseable {
     /** Replaces a file and forces it to disk, so that it survives a power failure. */
     public static void writeToDisk(Path file, Content content) throws IOException {
         write(file, content, true);
-        Path folder = file.toRealPath().getParent();
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
-        } catch (IOException e) {
-            // Windows cannot open a folder, and has already persisted the name.
-        }
     }
 
     private static void write(Path file, Content content, boolean toDisk) throws IOException {
         try {
-            Path folder = file.toAbsolutePath().getParent();
-            if (folder != null) {
+            Path folder = FileReplacement.folderOf(file);
+            if (!Files.isDirectory(folder)) { // which may be a link to one
                 Files.createDirectories(folder);
             }
         } catch (IOException e) {
@@ -91,17 +91,17 @@ public final class AtomicFile implements AutoCloseable {
     public static AtomicFile open(Path file, long keep) throws IOException {
         try {
             if (isDevice(file)) {
-                return new AtomicFile(file, file, FileChannel.open(file, StandardOpenOption.WRITE), false);
+                return new AtomicFile(file, Destination.openStream(file), null);
             }
             Path target = linked(file);
             if (Files.isDirectory(target)) {
                 throw new IOException("a folder (expected a file name)");
             }
-            Path folder = target.toAbsolutePath().getParent();
-            if (folder != null && Files.notExists(folder)) {
+            Path folder = FileReplacement.folderOf(target);
+            if (Files.notExists(folder)) {
                 throw new IOException("no folder " + folder + " (expected one that exists)");
             }
-            return open(target, target.resolveSibling(target.getFileName() + ".partial"), keep);
+            return open(target, FileReplacement.preparePartial(target), keep);
         } catch (IOException e) {
             throw new IOException(IoMessages.of(file.toString(), e), e);
         }
@@ -109,14 +109,7 @@ public final class AtomicFile implements AutoCloseable {
 
     /** Follows symbolic links to the file that would be written, which need not exist. Throws if they form a loop. */
     public static Path linked(Path file) throws IOException {
-        Path target = file;
-        for (int links = 0; Files.isSymbolicLink(target); links++) {
-            if (links == MOST_LINKS) {
-                throw new IOException("a symbolic link loop (expected a file name)");
-            }
-            target = target.resolveSibling(Files.readSymbolicLink(target));
-        }
-        return target;
+        return Destination.linked(file);
     }
 
     private static AtomicFile open(Path file, Path partial, long keep) throws IOException {
@@ -127,7 +120,8 @@ public final class AtomicFile implements AutoCloseable {
                         + " (start again without --resume)");
             }
             channel.truncate(keep).position(keep);
-            return new AtomicFile(file, partial, channel, isLineOpen(channel, keep));
+            return new AtomicFile(
+                    file, Channels.newOutputStream(channel), new Partial(partial, channel, isLineOpen(channel, keep)));
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -154,9 +148,9 @@ public final class AtomicFile implements AutoCloseable {
         }
     }
 
-    /** Returns whether a path exists and is neither a regular file nor a folder, like a pipe or {@code /dev/null}. */
+    /** Returns whether a path is written directly, like a pipe, {@code /dev/null} or {@code /dev/stdout}. */
     public static boolean isDevice(Path file) {
-        return Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
+        return Destination.isStream(file);
     }
 
     private static boolean tryLock(FileChannel channel) throws IOException {
@@ -174,51 +168,54 @@ public final class AtomicFile implements AutoCloseable {
 
     /** {@return the unbuffered stream for the content} */
     public OutputStream stream() {
-        return Channels.newOutputStream(channel);
+        return stream;
     }
 
     /** {@return whether the content kept from an interrupted run ends in the middle of a line} */
     public boolean lineOpen() {
-        return lineOpen;
+        return partial != null && partial.lineOpen();
     }
 
-    /** Forces the content to disk. Some systems report a full disk only then. */
+    /** Forces the content to disk, and its name as well on {@link #complete}. Some systems report a full disk only then. */
     public void sync() throws IOException {
-        if (!partial.equals(file)) {
-            channel.force(true);
+        if (partial != null) {
+            partial.channel().force(true);
+            flushesName = true;
         }
     }
 
     /** Replaces the file with the new content. */
     public void complete() throws IOException {
-        if (partial.equals(file)) {
-            channel.close();
+        if (partial == null) {
+            close();
             return;
+        }
+        if (Files.exists(file)) {
+            partial.channel().force(true);
         }
         try {
             // Rename while holding the lock, where the system allows it, so that no other run can intervene.
-            replace();
-            channel.close();
+            FileReplacement.replace(partial.path(), file);
+            close();
         } catch (AccessDeniedException e) {
-            channel.close();
-            replace();
+            close();
+            FileReplacement.replace(partial.path(), file);
         }
-    }
-
-    private void replace() throws IOException {
-        Files.move(partial, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+        if (flushesName) {
+            FileReplacement.flushFolder(FileReplacement.folderOf(file));
+        }
     }
 
     private void discard() throws IOException {
         close();
-        if (!partial.equals(file)) {
-            Files.deleteIfExists(partial);
+        if (partial != null) {
+            Files.deleteIfExists(partial.path());
         }
     }
 
     /** Closes the file. Without {@link #complete}, the target is unchanged and the partial content remains for resuming. */
     @Override
     public void close() throws IOException {
-        channel.close();
+        stream.close();
     }
 }

@@ -2,13 +2,20 @@ package org.parasift.train.io;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AtomicFileTest {
     @TempDir
@@ -42,6 +49,41 @@ class AtomicFileTest {
             assertThat(file).hasContent("before");
             assertThat(folder).isDirectoryNotContaining("glob:**.partial");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rw-------", "rw-rw-r--", "r--r-----", "rwxr-xr-x"})
+    @DisabledOnOs(OS.WINDOWS)
+    void aFileKeepsItsPermissionsAndIsPrivateMeanwhile(String permissions) throws IOException {
+        Path file = Files.writeString(folder.resolve("file"), "before");
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
+        Path partial = Files.writeString(folder.resolve("file.partial"), "left by an earlier run");
+        AtomicFile.write(file, out -> {
+            assertThat(Files.getPosixFilePermissions(partial)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+            out.write('x');
+        });
+        assertThat(file).hasContent("x");
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString(permissions));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void aFileKeepsItsOwnerAndGroup() throws IOException {
+        assumeTrue(System.getProperty("user.name").equals("root"), "only root can give files away");
+        Path file = Files.writeString(folder.resolve("file"), "before");
+        Files.setAttribute(file, "unix:uid", 4321);
+        Files.setAttribute(file, "unix:gid", 8765);
+        AtomicFile.write(file, "after");
+        assertThat(Files.readAttributes(file, "unix:uid,gid")).isEqualTo(Map.of("uid", 4321, "gid", 8765));
+    }
+
+    @Test
+    void aLinkInPlaceOfThePartialFileIsNotFollowed() throws IOException {
+        Path other = Files.writeString(folder.resolve("other"), "unrelated");
+        Files.createSymbolicLink(folder.resolve("file.partial"), other);
+        assertThatThrownBy(() -> AtomicFile.write(folder.resolve("file"), "text"))
+                .hasMessageContaining("symbolic link");
+        assertThat(other).hasContent("unrelated");
     }
 
     @Test

@@ -169,7 +169,8 @@ public final class OverwriteGuard {
     }
 
     private void claim(Output output) {
-        if (AtomicFile.isDevice(output.path())) {
+        // A descriptor that the shell has connected to a file is claimed like that file.
+        if (AtomicFile.isDevice(output.path()) && !Files.isRegularFile(output.path())) {
             return;
         }
         String owner = protectedFiles.putIfAbsent(identity(output.path()), "the output of " + output.option());

@@ -1,0 +1,99 @@
+package org.parasift.classify.internal.file;
+
+import static java.nio.file.attribute.PosixFilePermission.GROUP_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_WRITE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
+
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/** Sets POSIX owners and permissions. File systems without them keep their defaults. */
+public final class FileAccess {
+    private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
+    private static final Set<PosixFilePermission> PRIVATE_FOLDER = PosixFilePermissions.fromString("rwx------");
+    private static final Map<PosixFilePermission, PosixFilePermission> GROUP_TO_OTHERS =
+            Map.of(GROUP_READ, OTHERS_READ, GROUP_WRITE, OTHERS_WRITE, GROUP_EXECUTE, OTHERS_EXECUTE);
+
+    private FileAccess() {}
+
+    /** Creates a folder that only its owner can enter. */
+    public static void createPrivateFolder(Path folder) throws IOException {
+        if (isPosix(folder)) {
+            Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(PRIVATE_FOLDER));
+        } else {
+            Files.createDirectory(folder);
+        }
+    }
+
+    /** Creates a file that only its owner can read, or restricts an existing one where that is allowed. */
+    static void createPrivateFile(Path file) throws IOException {
+        if (!isPosix(file)) {
+            return;
+        }
+        try {
+            Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
+        } catch (FileAlreadyExistsException e) {
+            if (Files.isRegularFile(file)) {
+                attempt(() -> Files.setPosixFilePermissions(file, PRIVATE_FILE));
+            }
+        }
+    }
+
+    /**
+     * Gives a file the permissions of an original, if that exists, and its group and owner where the system allows it. If the
+     * group differs afterwards, its members get no more access than everyone else.
+     */
+    public static void copy(Path original, Path file) throws IOException {
+        if (!isPosix(file) || !Files.exists(original)) {
+            return;
+        }
+        PosixFileAttributes wanted = Files.readAttributes(original, PosixFileAttributes.class);
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class);
+        PosixFileAttributes actual = view.readAttributes();
+
+        Set<PosixFilePermission> permissions = new HashSet<>(wanted.permissions());
+        boolean sameGroup = actual.group().equals(wanted.group()) || attempt(() -> view.setGroup(wanted.group()));
+        if (!sameGroup) {
+            permissions.removeIf(own -> !wanted.permissions().contains(GROUP_TO_OTHERS.getOrDefault(own, own)));
+        }
+        // File systems with fixed permissions, such as FAT, refuse any change.
+        if (!actual.permissions().equals(permissions)) {
+            attempt(() -> view.setPermissions(permissions));
+        }
+        // The owner comes last, because only the owner may change the rest.
+        if (!actual.owner().equals(wanted.owner())) {
+            attempt(() -> view.setOwner(wanted.owner()));
+        }
+    }
+
+    private static boolean isPosix(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    private interface Change {
+        void apply() throws IOException;
+    }
+
+    /** Returns whether the system allowed a change. */
+    private static boolean attempt(Change change) throws IOException {
+        try {
+            change.apply();
+            return true;
+        } catch (FileSystemException e) {
+            return false;
+        }
+    }
+}
