@@ -123,9 +123,9 @@ public final class Documents implements Iterator<Document>, Closeable {
     }
 
     /**
-     * Checks whether a folder entry is skipped silently, as hidden files and {@code README} are.
+     * Checks whether a file in a folder is skipped because of its name, as hidden files and {@code README} are.
      *
-     * @param name the name of the file or subfolder
+     * @param name the name of the file
      * @return true if it is skipped
      */
     public static boolean isIgnored(String name) {

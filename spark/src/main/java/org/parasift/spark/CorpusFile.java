@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
@@ -24,6 +26,7 @@ import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.util.functional.RemoteIterators;
 import org.parasift.io.Documents;
 import org.parasift.io.document.Format;
+import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.DataReaders;
 import org.parasift.train.io.Notices;
@@ -53,8 +56,8 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             // An existing name such as a[1].jsonl is not a pattern.
             FileStatus[] matching = system.exists(path)
                     ? new FileStatus[] {system.getFileStatus(path)}
-                    : system.globStatus(path, match -> !isIgnored(match.getName()));
-            if (matching == null || matching.length == 0) {
+                    : matches(system, path, notices);
+            if (matching.length == 0) {
                 throw new FileNotFoundException(name + ": no such file or folder");
             }
             for (FileStatus status : matching) {
@@ -73,6 +76,18 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return found;
     }
 
+    private static FileStatus[] matches(FileSystem system, Path pattern, Notices notices) throws IOException {
+        List<FileStatus> wanted = new ArrayList<>();
+        for (FileStatus match : Objects.requireNonNullElse(system.globStatus(pattern), new FileStatus[0])) {
+            if (isIgnored(match.getPath().getName(), match.isDirectory())) {
+                FolderFiles.reportIgnored(name(match.getPath()), notices);
+            } else {
+                wanted.add(match);
+            }
+        }
+        return wanted.toArray(FileStatus[]::new);
+    }
+
     /** Object stores list a whole tree in one request per thousand files; file systems are faster folder by folder. */
     private static void addFolder(FileSystem system, Path folder, String input, Notices notices, List<CorpusFile> found)
             throws IOException {
@@ -83,23 +98,22 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         while (entries.hasNext()) {
             FileStatus status = entries.next();
             String name = name(status.getPath());
-            if (Stream.of(name.substring(input.length()).split("/", -1)).anyMatch(CorpusFile::isIgnored)) {
-                continue;
-            }
-            if (status.isDirectory()) {
+            if (isIgnored(name.substring(input.length()).split("/", -1), status.isDirectory())) {
+                FolderFiles.reportIgnored(name, notices);
+            } else if (status.isDirectory()) {
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (Documents.mayHoldRecords(status.getPath().getName())) {
                 found.add(of(status, input));
             } else {
-                notices.skip("a file of another type", "; pass such files by name to read them", name);
+                FolderFiles.reportOtherType(name, notices);
             }
         }
     }
 
-    /** Hadoop's local listing holds about a kilobyte per entry at once; this one holds only the names. */
+    /** Hadoop's local listing holds about a kilobyte per entry at once; this one holds only the names. Both omit checksum files. */
     private static RemoteIterator<FileStatus> local(FileSystem system, Path folder) throws IOException {
         Iterator<String> names = Stream.of(FileUtil.list(new File(name(folder))))
-                .filter(name -> !isIgnored(name))
+                .filter(name -> !(name.startsWith(".") && name.endsWith(".crc")))
                 .sorted()
                 .iterator();
         return RemoteIterators.mappingRemoteIterator(
@@ -107,11 +121,16 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
                 name -> system.getFileStatus(new Path(folder, new Path(null, null, name))));
     }
 
+    /** Checks each name of a path below the input folder. */
+    private static boolean isIgnored(String[] names, boolean isFolder) {
+        return IntStream.range(0, names.length).anyMatch(i -> isIgnored(names[i], isFolder || i < names.length - 1));
+    }
+
     /** Like Spark, treats {@code _SUCCESS} and similar names as markers, but {@code _day=1} as a partition. */
-    private static boolean isIgnored(String name) {
+    private static boolean isIgnored(String name, boolean isFolder) {
         return (name.startsWith("_") && !name.contains("="))
                 || name.endsWith("._COPYING_")
-                || Documents.isIgnored(name);
+                || (isFolder ? FolderFiles.isIgnoredFolder(name) : FolderFiles.isIgnored(name));
     }
 
     private static CorpusFile of(FileStatus status, String input) {

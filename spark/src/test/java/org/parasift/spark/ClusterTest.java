@@ -147,17 +147,20 @@ class ClusterTest {
         assertThat(context.sc().dagScheduler().numTotalJobs() - before).isEqualTo(2);
     }
 
-    @Test
-    void anObjectStoreIsListedLikeAFileSystem() throws IOException {
-        for (String name : List.of("a.txt", "day=1/b.txt", "_temporary/c.txt")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"oss://", "file://"})
+    void anObjectStoreIsListedLikeAFileSystem(String scheme) throws IOException {
+        for (String name : List.of("a.txt", "day=1/b.txt", "_temporary/c.txt", "SECURITY/d.txt", "SECURITY/README")) {
             Files.createDirectories(folder.resolve(name).getParent());
             Files.writeString(folder.resolve(name), "Text.");
         }
         Configuration configuration = new Configuration();
         configuration.set("fs.oss.impl", LocalStore.class.getName());
-        assertThat(CorpusFile.find(List.of("oss://" + folder), configuration, new Notices()))
+        Notices notices = new Notices();
+        assertThat(CorpusFile.find(List.of(scheme + folder), configuration, notices))
                 .extracting(file -> file.name().substring(file.folder().length()))
-                .containsExactly("a.txt", "day=1/b.txt");
+                .containsExactly("SECURITY/d.txt", "a.txt", "day=1/b.txt");
+        assertThat(notices.skipped().values()).containsExactly(2L);
     }
 
     /** Local files under an object store's scheme. */

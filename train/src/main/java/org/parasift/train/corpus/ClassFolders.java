@@ -15,6 +15,7 @@ import java.util.function.BiFunction;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.parasift.io.internal.read.FolderFiles;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.LabelledRows.Row;
 import org.parasift.train.io.Decompression;
@@ -25,8 +26,7 @@ import org.parasift.train.io.RecordOptions;
 
 /** Reads a folder with one subfolder per label and one text per file, the layout of scikit-learn's {@code load_files}. */
 final class ClassFolders {
-    private static final Pattern IGNORED =
-            Pattern.compile("(?i)\\..*|__MACOSX|thumbs\\.db|desktop\\.ini|readme(\\..*)?");
+    private static final Pattern IGNORED_FILE = Pattern.compile("(?i)thumbs\\.db|desktop\\.ini|readme(\\..*)?");
     private static final Pattern COMPRESSED = Pattern.compile("(?i)\\.(gz|zst|xz|br)$");
 
     /** Files with any other extension are skipped. Numbers and hashes after a dot are not extensions. */
@@ -50,14 +50,14 @@ final class ClassFolders {
 
     /** Returns whether a folder has this layout, rather than articles with a {@code labels.csv}. */
     static boolean matches(Path folder) throws IOException {
-        List<Path> entries = list(folder, 1);
+        List<Path> entries = list(folder, 1, new Notices());
         long classes = entries.stream().filter(Files::isDirectory).count();
         boolean articles = entries.stream().anyMatch(file -> file.toString().endsWith(".txt"));
         return !Files.exists(folder.resolve("labels.csv")) && classes > (articles ? 1 : 0);
     }
 
     List<Row> read(Path folder) throws IOException {
-        for (Path entry : list(folder, 1)) {
+        for (Path entry : list(folder, 1, notices)) {
             String label = entry.getFileName().toString();
             if (!Files.isDirectory(entry)) {
                 notices.skip("a file outside the class folders", "", entry.toString());
@@ -85,7 +85,7 @@ final class ClassFolders {
 
     private void addClass(Path folder, String label) throws IOException {
         int before = rows.size();
-        for (Path file : list(folder, Integer.MAX_VALUE)) {
+        for (Path file : list(folder, Integer.MAX_VALUE, notices)) {
             if (Files.isDirectory(file)) {
                 continue;
             }
@@ -132,16 +132,31 @@ final class ClassFolders {
         }
     }
 
-    /** Lists a folder to a depth, sorted and without hidden or system files. */
-    private static List<Path> list(Path folder, int depth) throws IOException {
+    /** Lists a folder to a depth, sorted. Hidden and system files are reported instead. */
+    private static List<Path> list(Path folder, int depth, Notices notices) throws IOException {
+        List<Path> entries = new ArrayList<>();
         try (Stream<Path> files = Files.walk(folder, depth, FileVisitOption.FOLLOW_LINKS)) {
-            return files.skip(1)
-                    .filter(file -> StreamSupport.stream(folder.relativize(file).spliterator(), false)
-                            .noneMatch(name -> IGNORED.matcher(name.toString()).matches()))
-                    .sorted(Comparator.comparing(Path::toString))
-                    .toList();
+            for (Path entry :
+                    files.skip(1).sorted(Comparator.comparing(Path::toString)).toList()) {
+                Path relative = folder.relativize(entry);
+                if (relative.getParent() != null && isHidden(relative.getParent())) {
+                    continue; // its folder has been reported
+                }
+                String name = entry.getFileName().toString();
+                if (isHidden(relative) || (IGNORED_FILE.matcher(name).matches() && !Files.isDirectory(entry))) {
+                    notices.skip("a hidden, system or documentation file", "", entry.toString());
+                } else {
+                    entries.add(entry);
+                }
+            }
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage(), e);
         }
+        return entries;
+    }
+
+    private static boolean isHidden(Path relative) {
+        return StreamSupport.stream(relative.spliterator(), false)
+                .anyMatch(name -> FolderFiles.isIgnoredFolder(name.toString()));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -132,7 +133,9 @@ class OtherToolsTest {
         assertThat(rows(corpus)).containsExactly("sport: A late goal", "world: Talks go on,\nhe said.");
         assertThat(corpus.plain()).isTrue();
         assertThat(corpus.hashes()).containsOnlyKeys("set");
-        assertThat(corpus.notices().skipped()).containsOnlyKeys("a blank text", "not a text file");
+        assertThat(corpus.notices().skipped())
+                .isEqualTo(Map.of(
+                        "a blank text", 1L, "not a text file", 1L, "a hidden, system or documentation file", 3L));
     }
 
     @Test

@@ -22,12 +22,14 @@ import org.parasift.io.document.InvalidInputException;
 import org.parasift.train.io.Notices;
 
 /**
- * Lists the article files of a folder recursively, sorted by name and following links. Hidden files, system files,
- * {@code labels.csv} and {@code README} are skipped silently; other skipped files are reported.
+ * Lists the article files of a folder recursively, sorted by name and following links. Every other file or folder is reported as
+ * skipped, except for the files in which a run keeps its own state.
  */
 public final class FolderFiles extends SimpleFileVisitor<Path> {
+    private static final String BY_NAME = "; pass such files by name to read them";
+    private static final String MAC_ARCHIVE_FOLDER = "__MACOSX";
     private static final Set<String> NO_ARTICLES =
-            Set.of("labels.csv", "Thumbs.db", "desktop.ini", "__MACOSX", "_SUCCESS", "_metadata", "_common_metadata");
+            Set.of("labels.csv", "Thumbs.db", "desktop.ini", "_SUCCESS", "_metadata", "_common_metadata");
 
     /** The markers with which Databricks records a transaction. */
     private static final Pattern COMMIT_MARKER = Pattern.compile("_(started|committed)_(vacuum)?[0-9]+");
@@ -43,6 +45,8 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
     private final Optional<Format> asked;
     private final List<Path> files = new ArrayList<>();
     private final List<Path> others = new ArrayList<>();
+    private final List<Path> ignored = new ArrayList<>();
+    private final List<Path> loops = new ArrayList<>();
 
     /** A file and its subfolder within the input folder, with a slash after each name. */
     public record Source(String name, String folder) {}
@@ -58,20 +62,34 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         Files.walkFileTree(found.folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, found);
         found.skipLeftovers(notices);
         if (found.files.isEmpty()) {
-            String first = found.others.isEmpty()
-                    ? ""
-                    : "; other files must be passed by name, such as " + Collections.min(found.others);
+            String first = Stream.of(found.others, found.ignored)
+                    .filter(skipped -> !skipped.isEmpty())
+                    .findFirst()
+                    .map(skipped -> "; other files must be passed by name, such as " + Collections.min(skipped))
+                    .orElse("");
             throw new InvalidInputException(
                     name, 0, "a folder without articles", "text, pages, JSON, XML or crawls in it" + first);
         }
-        Collections.sort(found.others);
-        found.others.forEach(other ->
-                notices.skip("a file of another type", "; pass such files by name to read them", other.toString()));
+        found.others.stream().sorted().forEach(other -> reportOtherType(other.toString(), notices));
+        found.ignored.stream().sorted().forEach(entry -> reportIgnored(entry.toString(), notices));
+        found.loops.stream()
+                .sorted()
+                .forEach(link -> notices.add("a link to an enclosing folder, skipped", link.toString()));
         return found.files.stream()
                 .map(Path::toString)
                 .sorted()
                 .map(file -> new Source(file, found.between(file)))
                 .toList();
+    }
+
+    /** Reports a file that was skipped because of its suffix, or because it is a pipe or device. */
+    public static void reportOtherType(String file, Notices notices) {
+        notices.skip("a file of another type", BY_NAME, file);
+    }
+
+    /** Reports a file or folder that was skipped because its name {@linkplain #isIgnored(String) is ignored}. */
+    public static void reportIgnored(String entry, Notices notices) {
+        notices.skip("a hidden, system or documentation file", BY_NAME, entry);
     }
 
     private void skipLeftovers(Notices notices) {
@@ -84,6 +102,10 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
                         "a leftover of a Spark or Hadoop job", "; pass it by name to read it", leftover.toString()));
         files.removeIf(file -> leftovers.containing(file).isPresent());
         others.removeIf(file -> leftovers.containing(file).isPresent());
+        ignored.removeIf(entry -> leftovers
+                .containing(entry)
+                .filter(outer -> !outer.equals(entry))
+                .isPresent());
     }
 
     private String between(String file) {
@@ -91,16 +113,17 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return parent == null ? "" : parent.toString().replace(File.separatorChar, '/') + "/";
     }
 
-    private boolean isIgnored(Path path) {
-        return !path.equals(folder) && isIgnored(String.valueOf(path.getFileName()));
-    }
-
-    /** Returns whether a folder entry with this name is ignored in every format. */
+    /** Returns whether a file with this name is ignored in every format. */
     public static boolean isIgnored(String name) {
-        return name.startsWith(".")
+        return isIgnoredFolder(name)
                 || NO_ARTICLES.contains(name)
                 || COMMIT_MARKER.matcher(name).matches()
                 || ABOUT_THE_FOLDER.matcher(name).matches();
+    }
+
+    /** Returns whether a subfolder with this name is ignored. One named {@code SECURITY} or {@code NOTICE} holds articles. */
+    public static boolean isIgnoredFolder(String name) {
+        return name.startsWith(".") || name.equals(MAC_ARCHIVE_FOLDER);
     }
 
     /** Returns whether a name, such as {@code part-00000}, gives no hint of a format. */
@@ -110,16 +133,33 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path path, BasicFileAttributes attributes) {
-        return isIgnored(path) ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+        if (path.equals(folder) || !isIgnoredFolder(name(path))) {
+            return FileVisitResult.CONTINUE;
+        }
+        ignore(path);
+        return FileVisitResult.SKIP_SUBTREE;
     }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
         // A remaining link is broken, which is reported when it is opened.
-        if ((attributes.isRegularFile() || attributes.isSymbolicLink()) && !isIgnored(file)) {
-            (isWanted(String.valueOf(file.getFileName())) ? files : others).add(file);
+        boolean readable = attributes.isRegularFile() || attributes.isSymbolicLink();
+        if (isIgnored(name(file))) {
+            ignore(file);
+        } else {
+            (readable && isWanted(name(file)) ? files : others).add(file);
         }
         return FileVisitResult.CONTINUE;
+    }
+
+    private void ignore(Path entry) {
+        if (!name(entry).startsWith(".parasift.")) {
+            ignored.add(entry);
+        }
+    }
+
+    private static String name(Path entry) {
+        return String.valueOf(entry.getFileName());
     }
 
     private boolean isWanted(String name) {
@@ -131,13 +171,17 @@ public final class FolderFiles extends SimpleFileVisitor<Path> {
         return asked.isEmpty() ? format.get().inFolders() : format.equals(asked) || text;
     }
 
-    /** Keeps an unreadable file, which fails when it is opened, and ignores a link to an enclosing folder. */
+    /** Keeps an unreadable file, which fails when it is opened, and skips a link to an enclosing folder. */
     @Override
     public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
         if (file.equals(folder)) {
             throw e;
         }
-        if (!(e instanceof FileSystemLoopException) && !isIgnored(file)) {
+        if (e instanceof FileSystemLoopException) {
+            loops.add(file);
+        } else if (isIgnoredFolder(name(file))) {
+            ignore(file);
+        } else {
             files.add(file);
         }
         return FileVisitResult.CONTINUE;

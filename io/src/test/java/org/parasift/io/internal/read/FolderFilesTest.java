@@ -39,6 +39,9 @@ class FolderFilesTest {
             "U.S. talks",
             "sub/g.html",
             "sub/.h.txt",
+            "SECURITY/k.txt",
+            "SECURITY/README/l.txt",
+            ".parasift.lock",
             "._b.txt",
             ".git/config",
             "__MACOSX/b.txt",
@@ -56,6 +59,8 @@ class FolderFilesTest {
         assertThat(found(notices))
                 .containsExactly(
                         "|NATO.md",
+                        "SECURITY/README/|SECURITY/README/l.txt",
+                        "SECURITY/|SECURITY/k.txt",
                         "|Talks of 12.03",
                         "|U.S. talks",
                         "|a.json",
@@ -66,8 +71,11 @@ class FolderFilesTest {
                         "|f",
                         "sub/|sub/g.html");
         assertThat(notices.lines())
-                .containsExactly(folder.resolve("i.csv") + ", " + folder.resolve("j.pdf")
-                        + ": a file of another type, skipped; pass such files by name to read them");
+                .containsExactly(
+                        folder.resolve("i.csv") + ", " + folder.resolve("j.pdf")
+                                + ": a file of another type, skipped; pass such files by name to read them",
+                        folder.resolve(".DS_Store") + ", " + folder.resolve("._b.txt") + ", " + folder.resolve(".git")
+                                + " and 5 more: a hidden, system or documentation file, skipped; pass such files by name to read them");
         assertThat(found(new Notices(), Format.CSV)).contains("|i.csv").doesNotContain("|b.txt");
         assertThat(found(new Notices(), Format.LINES)).contains("|U.S. talks", "|b.txt", "|e.md", "|f");
     }
@@ -96,8 +104,10 @@ class FolderFilesTest {
                         "_posts/_index.md",
                         "json/part-0.json",
                         "table/_day=1/site=cnn/part-0.parquet");
+        assertThat(notices.skipped()).containsEntry("a hidden, system or documentation file", 2L);
         assertThat(notices.lines())
-                .containsExactly(folder.resolve("json/_temporary") + ", " + folder.resolve("table/_day=1/_copy.parquet")
+                .hasSize(2)
+                .contains(folder.resolve("json/_temporary") + ", " + folder.resolve("table/_day=1/_copy.parquet")
                         + ", " + folder.resolve("table/_staging")
                         + ": a leftover of a Spark or Hadoop job, skipped; pass it by name to read it");
         assertThat(FolderFiles.in(folder + "/table/../json/_temporary", Optional.empty(), notices))
@@ -124,7 +134,9 @@ class FolderFilesTest {
         Files.createSymbolicLink(folder.resolve("today"), Path.of("march"));
         Files.createSymbolicLink(folder.resolve("march/up"), Path.of(".."));
         Files.createSymbolicLink(folder.resolve("gone.txt"), Path.of("nothing"));
-        assertThat(found(new Notices())).containsExactly("|gone.txt", "march/|march/a.txt", "today/|today/a.txt");
+        Notices notices = new Notices();
+        assertThat(found(notices)).containsExactly("|gone.txt", "march/|march/a.txt", "today/|today/a.txt");
+        assertThat(notices.lines()).singleElement().asString().endsWith("up: a link to an enclosing folder, skipped");
         Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("march"));
         assertThat(FolderFiles.in(link.toString(), Optional.empty(), new Notices()))
                 .extracting(FolderFiles.Source::name)
