@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
@@ -191,11 +192,12 @@ final class BinaryTableReader extends DataReader {
         private Entry record(Row row, List<String> cells) throws IOException {
             long line = row.number();
             String tooLarge = RecordOptions.tooLarge(options.largest());
-            if (cells.isEmpty()) {
-                return new Entry(
-                        new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), ""), Optional.empty());
-            }
             int width = header.names().size();
+            if (cells.isEmpty()) {
+                TableRow blank = new TableRow(header, Collections.nCopies(width, ""), List.of(), "");
+                return new Entry(
+                        new DataRecord(line, ++number, Map.of(), tooLarge, Optional.empty(), ""), Optional.of(blank));
+            }
             List<String> literals = new ArrayList<>();
             for (JsonNode value : row.values()) {
                 literals.add(JsonLiterals.of(value));

@@ -80,7 +80,9 @@ public final class JsonReader extends DataReader {
                 return null;
             }
             if (piece == JsonSplitter.Piece.TOO_LARGE) {
-                return failed(RecordOptions.tooLarge(options.largest()), null);
+                return failed(
+                        RecordOptions.tooLarge(options.largest()),
+                        OversizedObject.id(objects.head(), options.fields()));
             }
             try {
                 String part = isPart ? together.remove().toString() : "";

@@ -39,6 +39,7 @@ final class JsonSplitter {
     private final Notices notices;
     private final String name;
     private final StringBuilder between = new StringBuilder();
+    private String head = "";
     private long line;
     private long pieceLine;
     private int size;
@@ -84,9 +85,13 @@ final class JsonSplitter {
             end = scanner.end(window.bytes(), window.start() + seen, window.end());
         }
         if (end == JsonScanner.MORE && window.size() > largest) {
+            keepHead();
             return passObject(scanner);
         }
         objectSize = end < 0 ? endOfLine() : end - window.start();
+        if (objectSize > largest) {
+            keepHead();
+        }
         if (objectSize > largest && end < 0) {
             return passLine();
         }
@@ -112,6 +117,16 @@ final class JsonSplitter {
         }
         boolean continues = "{[,:".indexOf(window.bytes()[last]) >= 0;
         return (onePerLine || !continues) && stalled.getAsBoolean();
+    }
+
+    private void keepHead() {
+        int length = Math.min(window.size(), OversizedObject.HEAD);
+        head = new String(window.bytes(), window.start(), length, StandardCharsets.UTF_8);
+    }
+
+    /** Returns the beginning of the last oversized object. */
+    String head() {
+        return head;
     }
 
     private Piece tooLarge() {

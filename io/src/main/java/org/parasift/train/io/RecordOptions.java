@@ -43,6 +43,7 @@ public record RecordOptions(
 
     /** Returns the message for a record above a limit in bytes. */
     public static String tooLarge(long largest) {
-        return "a record of more than " + largest + " bytes (see --largest-record)";
+        return "a record of more than " + largest
+                + " bytes (see --largest-record); by default, the limit is 1/32 of the heap, which PARASIFT_JAVA_OPTS=-Xmx8g sets, up to 256 MB";
     }
 }

@@ -120,7 +120,7 @@ public final class TableReader extends DataReader {
             line += row.hasSeveralLines() ? TextDecoder.lines(window.bytes(), window.start(), row.next()) : 1;
             if (row.end() - window.start() > options.largest()) {
                 int whole = row.countUpTo(window.start() + options.largest());
-                return record(begin, RecordOptions.tooLarge(options.largest()), whole);
+                return oversized(begin, whole);
             }
             if (isHeader()) {
                 notices.add(TableColumns.REPEATED_HEADER, place(begin));
@@ -241,8 +241,28 @@ public final class TableReader extends DataReader {
         return row.text(window.bytes(), 0).matches("[0-9]+") && (header.separator() == '\t' || row.isQuoted(0));
     }
 
+    /** Consumes an oversized row. Its place in a table is kept by the given number of leading values. */
+    private Entry oversized(long begin, int whole) {
+        List<String> cells = IntStream.range(0, width)
+                .mapToObj(i -> i < whole ? row.text(window.bytes(), i) : "")
+                .toList();
+        // The row has no source, so the skipped bytes, which may be the header, are restored with the next one.
+        TableRow leading = new TableRow(layout, cells, List.of(), "");
+        DataRecord record = parse(begin, RecordOptions.tooLarge(options.largest()), whole);
+        window.pass(row.next());
+        return new Entry(record, Optional.of(leading));
+    }
+
     /** Consumes the current row and returns its record. Only the given number of leading values is reliable. */
     private Entry record(long begin, String reason, int whole) {
+        DataRecord record = parse(begin, reason, whole);
+        TableRow all = allColumns(begin, record.wrong().isEmpty());
+        skipped.setLength(0);
+        window.pass(row.next());
+        return new Entry(record, Optional.of(all));
+    }
+
+    private DataRecord parse(long begin, String reason, int whole) {
         number++;
         List<String> errors = new ArrayList<>();
         int text = columns.text() + shift;
@@ -262,13 +282,9 @@ public final class TableReader extends DataReader {
         if (wrong.isEmpty()) {
             columns.check(values, column -> row.text(window.bytes(), column + shift), begin);
         }
-        boolean keep = row.end() - window.start() <= options.largest();
-        Optional<TableRow> all = keep ? Optional.of(allColumns(begin, wrong.isEmpty())) : Optional.empty();
-        skipped.setLength(0);
         Optional<JsonObject> object =
                 options.columns() && wrong.isEmpty() ? Optional.of(object(values, begin)) : Optional.empty();
-        window.pass(row.next());
-        return new Entry(new DataRecord(begin, number, values, wrong, object, ""), all);
+        return new DataRecord(begin, number, values, wrong, object, "");
     }
 
     /** Malformed bytes in a column that is only passed through do not fail the record. */
@@ -326,8 +342,8 @@ public final class TableReader extends DataReader {
         int whole = row.count() - (row.wrong().isEmpty() ? 1 : 0);
         int next = rest.find(window.bytes(), window.start(), window.end());
         line += TextDecoder.lines(window.bytes(), window.start(), window.end());
-        DataRecord cut =
-                record(begin, RecordOptions.tooLarge(options.largest()), whole).record();
+        Entry entry = oversized(begin, whole);
+        DataRecord cut = entry.record();
         window.pass(window.end());
         while (next < 0 && window.fill()) {
             next = rest.find(window.bytes(), window.start(), window.end());
@@ -335,7 +351,7 @@ public final class TableReader extends DataReader {
             line += TextDecoder.lines(window.bytes(), window.start(), to);
             window.pass(to);
         }
-        String wrong = cut.wrong() + (rest.isOpen() ? ", because a quoted value is never closed" : "");
-        return new Entry(new DataRecord(begin, number, cut.values(), wrong, cut.json(), ""), Optional.empty());
+        String wrong = cut.wrong() + (rest.isOpen() ? "; a quoted value is never closed" : "");
+        return new Entry(new DataRecord(begin, number, cut.values(), wrong, cut.json(), ""), entry.row());
     }
 }

@@ -118,7 +118,8 @@ final class Records extends DocumentReader {
         String id = record.value(Field.ID).filter(own -> !own.isBlank()).orElseGet(() -> idPrefix + record.number());
         String where = reader.place(record.line());
         if (!record.wrong().isEmpty()) {
-            return new Document.Failed(id, where + ": " + record.wrong(), record.source(), rows);
+            String named = record.text(Field.ID).isBlank() ? "" : "; its id is " + MalformedDataException.quote(id);
+            return new Document.Failed(id, where + ": " + record.wrong() + named, record.source(), rows);
         }
         Document.Origin origin = origin(record.json(), rows, List.of());
         String text = record.text(Field.TEXT);

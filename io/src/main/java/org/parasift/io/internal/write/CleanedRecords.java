@@ -71,7 +71,7 @@ public final class CleanedRecords {
                 options.logged ? RemovedRecord.line(text, result.removed(), plain.length(), file, json) : "");
     }
 
-    /** Formats a record that could not be read. Table rows are passed through. */
+    /** Formats a record that could not be read. Table rows are passed through, and any other record gets a row too. */
     public Entry of(Document.Failed failure) {
         if (table == null) {
             return new Entry(
@@ -81,6 +81,9 @@ public final class CleanedRecords {
         StringBuilder out = new StringBuilder(table.begin(failure, failure.rows()));
         for (TableRow row : failure.rows()) {
             out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
+        }
+        if (failure.rows().isEmpty()) {
+            out.append(table.placeholder(failure));
         }
         return new Entry(
                 out.toString(),

@@ -31,6 +31,8 @@ final class CleanedTable {
     private static final List<String> RESULTS =
             List.of("parasift_outcome", "parasift_topic", "parasift_topic_probability", "parasift_removed");
 
+    private static final List<String> ERROR = List.of("error", "", "", "");
+
     private final boolean tabs;
 
     /** The names of the result columns; empty if there are none. */
@@ -172,12 +174,19 @@ final class CleanedTable {
         if (text != null) {
             cells.set(Objects.requireNonNull(header).text(), text);
         }
-        return format(cells, result == null ? List.of("error", "", "", "") : results(result));
+        return format(cells, result == null ? ERROR : results(result));
     }
 
     /** Formats a row unchanged, with one value for each result column. */
     String line(TableRow row, List<String> results, String where) {
         return format(cells(row, where), results);
+    }
+
+    /** Formats a record that could not be cleaned and is not a row. Its id is written if the table has such a column. */
+    String placeholder(Document.Failed failure) {
+        Map<String, String> fields = FailedFields.cells(failure);
+        fields.putIfAbsent("id", failure.id());
+        return placeholder(fields, ERROR);
     }
 
     /**
