@@ -3,8 +3,11 @@ package org.parasift.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -14,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.cli.command.ExitCode;
+import org.parasift.train.io.JsonObject;
 
 /** Cleaning in place never destroys the only copy of a text, even if the run is interrupted or repeated. */
 class InPlaceRecoveryTest {
@@ -54,15 +58,135 @@ class InPlaceRecoveryTest {
 
     @Test
     void resumeFinishesReplacingTheFiles() throws IOException {
-        // A folder in the way of the temporary file stops the run after it has replaced z.txt.
-        Path obstacle = Files.createDirectory(root.resolve("in/a2.txt.partial"));
-        assertThat(run(CLEAN_FOLDER + "log.jsonl").code()).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(articles()).containsEntry("z.txt", STORY).containsEntry("a1.txt", STORY + PROMPT);
-        Files.delete(obstacle);
+        Files.writeString(root.resolve("log.jsonl"), "an earlier log\n");
+        failToReplace(root, root.resolve("in/a2.txt"), words(CLEAN_FOLDER + "log.jsonl"));
+        assertThat(articles()).containsEntry("a1.txt", STORY).containsEntry("z.txt", STORY + PROMPT);
 
         assertThat(run(CLEAN_FOLDER + "log.jsonl").err()).contains("only some of the files (add --resume)");
         assertThat(run(CLEAN_FOLDER + "log.jsonl --resume").code()).isZero();
         assertCleanedAndRestorable("log.jsonl");
+    }
+
+    /** Runs a command that keeps an earlier log. From that message until the run ends, a file is a link to itself. */
+    static void failToReplace(Path root, Path file, String... command) throws IOException {
+        Path away = root.resolve("away");
+        Run.Action obstacle = () -> {
+            Files.move(file, away);
+            Files.createSymbolicLink(file, file);
+        };
+        Run run = Run.atMessage(root, "kept the earlier", obstacle, command);
+        assertThat(run.code()).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(run.err()).contains("only some files were replaced (fix this and add --resume)");
+        Files.delete(file);
+        Files.move(away, file);
+    }
+
+    @Test
+    void aFileThatIsEditedDuringTheRunIsNotReplaced() throws IOException {
+        Run.Action edit = () -> Files.writeString(root.resolve("in/a1.txt"), "edited");
+        Run early = Run.atMessage(root, "m-blank.txt", edit, words(CLEAN_FOLDER + "log.jsonl"));
+        assertThat(early.err()).contains("a1.txt: changed during the run, so no file was replaced");
+        assertThat(articles()).containsEntry("a1.txt", "edited").containsEntry("a2.txt", STORY + PROMPT);
+
+        Files.writeString(root.resolve("in/a1.txt"), STORY + PROMPT);
+        Files.writeString(root.resolve("log.jsonl"), "an earlier log\n");
+        Run late = Run.atMessage(root, "kept the earlier", edit, words(CLEAN_FOLDER + "log.jsonl"));
+        assertThat(late.err()).contains("a1.txt: changed during the run, and therefore not replaced");
+        assertThat(articles()).containsEntry("a1.txt", "edited").containsEntry("a2.txt", STORY);
+    }
+
+    @Test
+    void resumeContinuesWhereTheRunEnded() throws IOException {
+        String command = "clean @/in --out-dir @/in --any-topic --lenient --threads 1 --resume";
+        Run.interruptAtMessage(root, "m-blank.txt", words(command));
+        Path staging = root.resolve("in/.parasift.pending");
+        assertThat(Files.getPosixFilePermissions(staging)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        Path staged = Files.createLink(root.resolve("staged"), staging.resolve("0"));
+
+        assertThat(run(command).code()).isZero();
+
+        assertThat(Files.isSameFile(staged, root.resolve("in/a1.txt"))).isTrue();
+        assertThat(articles().values()).containsOnly(STORY, "");
+    }
+
+    @Test
+    void resumeWithOtherOptionsStartsAgain() throws IOException {
+        String command = "clean @/in --out-dir @/in --any-topic --lenient --threads 1";
+        Run.interruptAtMessage(root, "m-blank.txt", words(command + " --drop minister"));
+        assertThat(run(command + " --resume").code()).isZero();
+        assertThat(articles()).containsEntry("a1.txt", STORY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"@/in --out-dir @/in", "@/in/a1.txt --out-dir @/in"})
+    void aFirstRunWithResumeCleans(String arguments) throws IOException {
+        run("clean " + arguments + " --any-topic --resume");
+        assertThat(articles()).containsEntry("a1.txt", STORY);
+    }
+
+    @Test
+    void filesThatCannotBeCleanedInPlaceAreReported() throws IOException {
+        Path page = Files.writeString(root.resolve("in/page.html"), "<html><body><p>" + STORY + "</p></body></html>");
+        assertThat(run(CLEAN_FOLDER + "log.jsonl").err())
+                .contains(page + ": not cleaned in place, because the output has another format");
+        assertThat(articles()).containsEntry("page.txt", STORY).containsKey("page.html");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{\"id\": 7, \"text\": %s}\n\n\n", "\n{\n  \"text\": %s\n}"})
+    void aJsonFileIsRestoredWithItsWhitespace(String layout) throws IOException {
+        Path folder = Files.createDirectory(root.resolve("json"));
+        Files.writeString(folder.resolve("a.json"), layout.replace("%s", JsonObject.quote(STORY + PROMPT)));
+        Files.copy(folder.resolve("a.json"), folder.resolve("b.json"));
+        Map<String, FolderState.File> before = FolderState.of(folder);
+
+        run("clean @/json --out-dir @/json --any-topic --to json --removed @/log.jsonl");
+        assertThat(FolderState.of(folder)).containsOnlyKeys("a.json", "b.json");
+        assertThat(folder.resolve("b.json")).content().doesNotContain("newsletter");
+        run("restore @/json --out-dir @/json --removed @/log.jsonl");
+        assertThat(FolderState.of(folder)).isEqualTo(before);
+    }
+
+    @Test
+    void bytesThatLenientReplacedAreRestored() throws IOException {
+        byte[] damaged = ("\0" + STORY + PROMPT).getBytes(StandardCharsets.UTF_8);
+        Path file = Files.write(root.resolve("in/a1.txt"), damaged);
+        run(CLEAN_FOLDER + "log.jsonl");
+        assertThat(file).hasContent("\uFFFD" + STORY);
+        run("restore @/in --out-dir @/in --removed @/log.jsonl");
+        assertThat(file).hasBinaryContent(damaged);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b/a3.txt", "recipe.txt"})
+    void restoreChangesNothingIfAFileWasEdited(String name) throws IOException {
+        Files.writeString(root.resolve("in/recipe.txt"), RECIPE);
+        run("clean @/in --out-dir @/in --skip-off-topic --keep-articles-with minister --removed @/log.jsonl");
+        Files.writeString(root.resolve("in").resolve(name), "Checked.\n", StandardOpenOption.APPEND);
+        Map<String, String> edited = articles();
+
+        Run run = run("restore @/in --out-dir @/in --removed @/log.jsonl");
+
+        assertThat(run.err()).contains(name + " does not match");
+        assertThat(articles()).isEqualTo(edited).containsEntry("a1.txt", STORY);
+    }
+
+    @Test
+    void restoreAcceptsFilesThatAreAlreadyRestored() throws IOException {
+        run(CLEAN_FOLDER + "log.jsonl");
+        Files.writeString(root.resolve("in/a1.txt"), STORY + PROMPT);
+        assertThat(run("restore @/in/b/.. --out-dir @/in --removed @/log.jsonl").err())
+                .doesNotContain("does not match");
+        assertThat(articles()).isEqualTo(originals);
+    }
+
+    @Test
+    void aSecondRunThatCleansNothingKeepsTheEarlierLog() throws IOException {
+        Files.writeString(Files.createDirectory(root.resolve("food")).resolve("cake.txt"), RECIPE);
+        String command = "clean @/food --out-dir @/food --removed @/log.jsonl";
+        run(command);
+        assertThat(run(command).err()).contains("no paragraph", "kept the earlier");
+        assertThat(root.resolve("log-2.jsonl")).content().contains(RECIPE);
     }
 
     @Test

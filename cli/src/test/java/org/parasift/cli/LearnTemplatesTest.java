@@ -93,7 +93,7 @@ class LearnTemplatesTest {
         Path here = fill("here");
         String command = "clean @/articles --threads 1 --drop editors --out-dir @/articles";
         interruptAtTheFirstFailure(words(command, here));
-        assertThat(footers(contents(here).toString())).isEqualTo(2);
+        assertThat(footers(contents(here).toString())).isEqualTo(ARTICLES);
         Run.in(root, "", (Object[]) words(command + " --resume", here));
         assertThat(contents(here).toString()).doesNotContain(FOOTER, ".parasift");
     }

@@ -35,7 +35,8 @@ import org.parasift.train.io.Decompression;
 
 /**
  * Runs {@code clean} on random corpora with random combinations of options, and interrupts some of the runs. Every article
- * must be in the output or the rejects, every file must parse, and {@code restore} must give the input. To try more
+ * must be in the output or the rejects, every file must parse, and {@code restore} must give the input. {@link
+ * InPlaceCombinationsTest} does the same for folders that are cleaned in place. To try more
  * combinations, set {@code -Dparasift.combinations=5000}.
  */
 @Tag("slow")

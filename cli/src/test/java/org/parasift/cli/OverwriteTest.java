@@ -87,11 +87,12 @@ class OverwriteTest {
     }
 
     @Test
-    void anOutputFolderDoesNotReplaceAnotherInput() {
+    void anOutputFolderDoesNotReplaceAnotherInput() throws IOException {
+        Files.writeString(root.resolve("a.html"), "<html><body><p>Another page</p></body></html>");
         Run run = run("clean /a.html /in --out-dir /in");
         assertThat(run.err()).contains("would overwrite the input");
         assertThat(run.code()).isEqualTo(1);
-        assertThat(root.resolve("in/a.txt")).hasContent(TEXT);
+        assertThat(root.resolve("in/a.txt")).hasContent(STORY);
     }
 
     @Test

@@ -227,10 +227,19 @@ class ParasiftIT {
         Files.writeString(here.resolve("long.jsonl"), small + "{\"id\":\"b\",\"text\":\"" + text + "\"}\n" + small);
 
         Run run = launch(
-                Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx128m"), "clean", "long.jsonl", "-o", "rest.jsonl");
+                Map.of("PARASIFT_JAVA_OPTS", "-Dparasift.root=. -Xmx128m"),
+                "clean",
+                "long.jsonl",
+                "-o",
+                "rest.jsonl",
+                "--any-topic",
+                "--rejects",
+                "unchecked.jsonl");
 
         assertThat(run.err()).contains("b: out of memory", "3 records read, 1 failed");
         assertThat(Files.readAllLines(here.resolve("rest.jsonl")).size()).isEqualTo(3);
+        assertThat(Files.readString(here.resolve("unchecked.jsonl")).contains(text))
+                .isTrue();
     }
 
     @Test

@@ -80,19 +80,36 @@ record Run(int code, String out, String err) {
 
     /** Starts a run, and ends it when it prints a message with the given text. */
     static void interruptAtMessage(Path root, String text, String... words) {
+        Action interrupt = () -> {
+            throw new IllegalStateException("interrupted by the test");
+        };
+        assertThat(atMessage(root, text, interrupt, words).err()).contains("interrupted by the test");
+    }
+
+    interface Action {
+        void run() throws IOException;
+    }
+
+    /** Runs a command, and performs an action when it first prints a message with the given text. */
+    static Run atMessage(Path root, String text, Action action, String... words) {
         ByteArrayOutputStream err = new ByteArrayOutputStream() {
-            private boolean interrupted;
+            private boolean done;
 
             @Override
             public void flush() {
-                if (!interrupted && toString(StandardCharsets.UTF_8).contains(text)) {
-                    interrupted = true;
-                    throw new IllegalStateException("interrupted by the test");
+                if (!done && toString(StandardCharsets.UTF_8).contains(text)) {
+                    done = true;
+                    try {
+                        action.run();
+                    } catch (IOException e) {
+                        throw new AssertionError(e);
+                    }
                 }
             }
         };
-        Parasift.run(new Console(new RecordOutput(OutputStream.nullOutputStream(), "out"), err, root), words);
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains("interrupted by the test");
+        int code =
+                Parasift.run(new Console(new RecordOutput(OutputStream.nullOutputStream(), "out"), err, root), words);
+        return new Run(code, "", err.toString(StandardCharsets.UTF_8));
     }
 
     private static Run run(

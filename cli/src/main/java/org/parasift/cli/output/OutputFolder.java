@@ -9,6 +9,7 @@ import java.text.Normalizer;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.io.document.Document;
 import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.IoMessages;
@@ -52,11 +53,9 @@ public final class OutputFolder implements AutoCloseable {
         StringBuilder name = new StringBuilder();
         String id = document.id();
         // An id may be a URL, so characters that are invalid in file names are replaced.
-        for (int i = 0; i < id.length() && i < LONGEST; i++) {
-            char c = id.charAt(i);
-            boolean plain = Character.isLetterOrDigit(c) || "-_. ".indexOf(c) >= 0;
-            name.append(plain && !(i == 0 && c == '.') ? c : '_');
-        }
+        id.codePoints()
+                .limit(LONGEST)
+                .forEach(c -> name.appendCodePoint(isPlain(c) && !(name.isEmpty() && c == '.') ? c : '_'));
         return where + fitting(name.toString(), id) + suffix;
     }
 
@@ -73,11 +72,23 @@ public final class OutputFolder implements AutoCloseable {
                         : new Document.Failed(document.id(), ""));
     }
 
+    /** Returns whether a character stays in a file name. Marks and joiners distinguish words in Hindi, Thai and Persian. */
+    private static boolean isPlain(int c) {
+        int type = Character.getType(c);
+        return Character.isLetterOrDigit(c)
+                || type == Character.NON_SPACING_MARK
+                || type == Character.COMBINING_SPACING_MARK
+                || type == Character.ENCLOSING_MARK
+                || "-_. \u200C\u200D".indexOf(c) >= 0;
+    }
+
     /** Limits a name's length in bytes. A truncated name ends with a hash, so that ids stay distinct. */
     private static String fitting(String name, String id) {
-        return id.length() <= LONGEST && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES
-                ? name
-                : name.substring(0, Math.min(name.length(), MAX_BYTES / 4)) + "-" + Integer.toHexString(id.hashCode());
+        if (id.length() <= LONGEST && name.getBytes(StandardCharsets.UTF_8).length <= MAX_BYTES) {
+            return name;
+        }
+        int kept = Math.min(name.codePointCount(0, name.length()), MAX_BYTES / 4);
+        return name.substring(0, name.offsetByCodePoints(0, kept)) + "-" + Integer.toHexString(id.hashCode());
     }
 
     /** Reserves a name for a record. Returns false if another record of this run has it. */
@@ -103,6 +114,17 @@ public final class OutputFolder implements AutoCloseable {
 
     public void write(String name, byte[] bytes) throws IOException {
         AtomicFile.write(folder.resolve(name), out -> out.write(bytes));
+    }
+
+    /** Flushes the files whose names were {@linkplain #take taken} to disk. */
+    public void flush() throws IOException {
+        Set<Path> folders = new HashSet<>(Set.of(FileReplacement.folderOf(folder)));
+        for (String name : names) {
+            Path file = folder.resolve(name);
+            FileReplacement.flush(file);
+            folders.add(FileReplacement.folderOf(file));
+        }
+        folders.forEach(FileReplacement::flushFolder);
     }
 
     @Override

@@ -3,10 +3,13 @@ package org.parasift.cli.output;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.io.document.Document;
 
 class OutputFolderTest {
@@ -32,6 +35,17 @@ class OutputFolderTest {
             assertThat(out.name(new Document.Failed(address + "1", "")))
                     .isNotEqualTo(out.name(new Document.Failed(address + "2", "")))
                     .hasSizeLessThan(100);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"दिन", "ข่าว", "می\u200Cرود", "cafe\u0301", "𠮷田"})
+    void marksAndRareLettersStayInAName(String id) throws IOException {
+        try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
+            assertThat(out.name(new Document.Failed(id + "/1", ""))).isEqualTo(id + "_1.txt");
+            String shortened = out.name(new Document.Failed("x" + id.repeat(100), ""));
+            assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(shortened)).isTrue();
+            assertThat(shortened.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(240);
         }
     }
 

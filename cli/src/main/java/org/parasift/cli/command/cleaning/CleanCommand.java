@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +15,10 @@ import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.ReportOption;
 import org.parasift.cli.output.OutputFiles;
-import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.io.internal.read.RecordLimit;
 import org.parasift.io.internal.template.TemplateOverrides;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.train.io.AtomicFile;
@@ -62,7 +61,7 @@ public final class CleanCommand extends ArticleCommand {
             paramLabel = "FOLDER",
             description =
                     "Write each record to its own file in FOLDER, named after its id and keeping the input's subfolders."
-                            + " With --resume, existing files are skipped.")
+                            + " If FOLDER is the input, its files are cleaned in place. With --resume, finished files are skipped.")
     private @Nullable Path folder;
 
     @Option(
@@ -128,6 +127,9 @@ public final class CleanCommand extends ArticleCommand {
     private @Nullable Rejects rejects;
     private boolean replacedInput;
 
+    /** The files of the output folder to replace once the log and the rejects are complete. */
+    private @Nullable ReplacementPlan plan;
+
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
         if (folder == null) {
@@ -140,13 +142,17 @@ public final class CleanCommand extends ArticleCommand {
         input.emptyRows = to != OutputFormat.TEXT;
         List<OverwriteGuard.Output> outputs =
                 OverwriteGuard.outputs(spec, Set.of("--output", "--removed", "--rejects", "--report"));
+        if (folder != null && FolderTarget.isPartlyReplaced(folder)) {
+            outputs.clear(); // they are complete, and would count as inputs if they are in the folder
+        }
         if (folder == null && !output.toFile()) {
             outputs.add(new OverwriteGuard.Output("redirection", Path.of("/dev/stdout")));
         }
         String first = input.names().get(0);
         boolean inPlace = input.names().size() == 1
                 && output.file()
-                        .filter(file -> Files.isRegularFile(file) && OverwriteGuard.same(file, Path.of(first)))
+                        .filter(file -> Files.isRegularFile(file) && !AtomicFile.isDevice(file))
+                        .filter(file -> OverwriteGuard.same(file, Path.of(first)))
                         .isPresent();
         if (inPlace) {
             replacedInput = true;
@@ -230,18 +236,17 @@ public final class CleanCommand extends ArticleCommand {
     }
 
     private void write(InputReadings readings) throws IOException {
-        try (OutputFolder into = folder == null ? null : OutputFolder.open(folder, to.suffix());
+        try (FolderTarget into = folder == null ? null : new FolderTarget(folder, to.suffix(), input.names());
                 Rejects rejected = rejects) {
             Optional<TemplateCheckpoint> checkpoint = checkpoint();
-            Optional<StagedFiles> staged = Optional.ofNullable(folder).map(StagedFiles::new);
-            if (staged.filter(StagedFiles::arePartlyApplied).isPresent()) {
-                check(resume, folder + ": an interrupted run has replaced only some of the files (add --resume)");
-                replacedInput = true;
+            if (into != null && FolderTarget.isPartlyReplaced(into.path())) {
+                finishReplacing(into.path());
             } else {
                 write(readings, into, rejected, checkpoint);
             }
-            if (staged.isPresent()) {
-                staged.get().apply();
+            if (plan != null) {
+                endLogOnStandardOutput();
+                plan.apply();
             }
             if (checkpoint.isPresent()) {
                 checkpoint.get().delete();
@@ -249,9 +254,28 @@ public final class CleanCommand extends ArticleCommand {
         }
     }
 
+    /** Makes sure that such a log is whole, even if the JVM has begun to shut down. */
+    private void endLogOnStandardOutput() throws IOException {
+        console.out().flush();
+        if (OptionValues.isDash(removed) && !console.out().end()) {
+            throw new IOException("interrupted");
+        }
+    }
+
+    private void finishReplacing(Path path) throws IOException {
+        Optional<ReplacementPlan> interrupted = ReplacementPlan.interrupted(path);
+        check(
+                resume && interrupted.filter(ReplacementPlan::isRestore).isEmpty(),
+                path + ": an interrupted run has replaced only some of the files ("
+                        + interrupted.map(ReplacementPlan::hint).orElse("add --resume") + ")");
+        FolderTarget.finishReplacing(path);
+        console.complain(path + ": replaced the remaining files of the interrupted run");
+        replacedInput = true;
+    }
+
     private void write(
             InputReadings readings,
-            @Nullable OutputFolder into,
+            @Nullable FolderTarget into,
             @Nullable Rejects rejected,
             Optional<TemplateCheckpoint> checkpoint)
             throws IOException {
@@ -261,20 +285,19 @@ public final class CleanCommand extends ArticleCommand {
         }
         int rejectsIndex = others.size() + (output.toFile() ? 1 : 0);
         Optional.ofNullable(rejected).flatMap(Rejects::file).ifPresent(others::add);
+        String command = into == null ? "" : RecordLimit.removeFrom(describeRun());
         write(others, this::describeRun, files -> {
             if (rejected != null) {
                 rejected.open(files, rejectsIndex);
             }
-            try (InPlaceJournal journal = into != null && files == null ? openJournal() : null) {
-                prepareTemplates(readings, checkpoint);
-                if (into == null) {
-                    toStream(readings, files);
-                } else {
-                    toFolder(readings, files, into, journal);
-                }
+            prepareTemplates(readings, checkpoint);
+            if (into == null) {
+                toStream(readings, files);
+            } else {
+                toFolder(readings, files, into, command);
             }
             if (rejected != null) {
-                rejected.end();
+                rejected.end(replacedInput);
             }
             if (replacedInput) {
                 keepEarlier(others);
@@ -285,7 +308,7 @@ public final class CleanCommand extends ArticleCommand {
     /** Copies the log and rejects of an earlier run, which may have all that is left of the text it removed from the input. */
     private void keepEarlier(List<Path> files) throws IOException {
         for (Path file : files) {
-            if (Files.isRegularFile(file) && Files.size(file) > 0) {
+            if (Files.isRegularFile(file) && !AtomicFile.isDevice(file) && Files.size(file) > 0) {
                 console.complain("kept the earlier " + file + " as " + NumberedNames.copy(AtomicFile.linked(file)));
             }
         }
@@ -298,11 +321,6 @@ public final class CleanCommand extends ArticleCommand {
         return output.file()
                 .filter(file -> !AtomicFile.isDevice(file))
                 .map(file -> TemplateCheckpoint.beside(file, describeRun()));
-    }
-
-    private @Nullable InPlaceJournal openJournal() throws IOException {
-        return InPlaceJournal.open(Objects.requireNonNull(folder), input.names(), resume)
-                .orElse(null);
     }
 
     /** Adds the learned templates to the cleaner: those of an interrupted run, or else new ones. */
@@ -339,23 +357,16 @@ public final class CleanCommand extends ArticleCommand {
         run.sum();
     }
 
-    private void toFolder(
-            InputReadings readings, @Nullable OutputFiles files, OutputFolder into, @Nullable InPlaceJournal journal)
+    private void toFolder(InputReadings readings, @Nullable OutputFiles files, FolderTarget into, String command)
             throws IOException {
-        Path path = Objects.requireNonNull(folder);
-        StagedFiles staged = new StagedFiles(path);
-        if (files == null || files.records() == 0) {
-            staged.discard();
+        try (StagedFiles staged = into.begin(command, resume, files, removed != null || rejects != null)) {
+            scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
+            DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
+            exitCode = new FolderSink(recordCleaner(), recordOptions(), into, spans(files), run).fill(console);
+            plan = staged.prepare();
+            replacedInput |= into.replacesInput();
+            run.sum();
         }
-        boolean keepsFiles = resume && removed == null && rejects == null;
-        FolderSink.Target target =
-                new FolderSink.Target(path, into, journal, files == null ? null : staged, keepsFiles);
-        scanColumns(readings, new CleanedRecords(OutputFormat.TEXT, false)); // only rejects can be one table
-        DocumentRun run = newRun(files, OptionValues.isDash(removed)).from(readings);
-        FolderSink sink = new FolderSink(recordCleaner(), recordOptions(), target, spans(files), run);
-        exitCode = sink.fill(console);
-        replacedInput |= sink.replacedInput() || staged.exist();
-        run.sum();
     }
 
     private CleanedRecords.Options recordOptions() {

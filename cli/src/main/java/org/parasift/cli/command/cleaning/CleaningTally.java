@@ -46,13 +46,22 @@ record CleaningTally(
         } else {
             outcomes.count(result);
         }
-        if (rejects != null) {
-            rejects.write(text, result, guard);
+        if (rejects != null && result == null) {
+            rejects.skip(text);
+        } else if (rejects != null && result != null) {
+            rejects.write(text, result.isDroppedAsOffTopic(), guard);
         }
         if (report != null) {
             Reported reported =
                     Objects.requireNonNullElseGet(cleaned.reported(), () -> reported(text, text.clean(cleaner)));
             report.add(reported.article(), reported.templates(), reported.url());
+        }
+    }
+
+    /** Saves an article that could not be cleaned with the rejects, because it may be in no other output. */
+    void addUnchecked(Document.Text text) throws IOException {
+        if (rejects != null) {
+            rejects.write(text, true, guard);
         }
     }
 

@@ -35,6 +35,9 @@ final class DocumentRun {
     interface Sink<R> {
         void write(Document document, R record) throws IOException;
 
+        /** Receives an article that was read but could not be processed, before its failure is written. */
+        default void failed(Document.Text text) throws IOException {}
+
         /** Skips a record that an interrupted run has written. */
         default void skip(Document document) throws IOException {}
 
@@ -42,7 +45,8 @@ final class DocumentRun {
         default void end(Documents documents) throws IOException {}
     }
 
-    private record Done<R>(Document document, R record) {}
+    /** A processed record. The document is the one that was read, or its failure. */
+    private record Done<R>(Document read, Document document, R record) {}
 
     private final Console console;
     private final InputOptions input;
@@ -182,7 +186,7 @@ final class DocumentRun {
     private static <R> Done<R> done(Document document, Function<Document, R> work) {
         String reason;
         try {
-            return new Done<>(document, work.apply(document));
+            return new Done<>(document, document, work.apply(document));
         } catch (InputException e) {
             reason = String.valueOf(e.getMessage());
         } catch (OutOfMemoryError e) {
@@ -196,7 +200,7 @@ final class DocumentRun {
         Document failure = document instanceof Document.Text text
                 ? RemovedRecord.asFailure(text, reason)
                 : new Document.Failed(document.id(), reason);
-        return new Done<>(failure, work.apply(failure));
+        return new Done<>(document, failure, work.apply(failure));
     }
 
     private <R> void write(Done<R> done, Sink<R> sink, InputReadings.Reading documents) throws IOException {
@@ -208,6 +212,9 @@ final class DocumentRun {
                 throw new IOException(failure.reason());
             }
             fail(failure.reason());
+            if (done.read() instanceof Document.Text text) {
+                sink.failed(text);
+            }
         }
         count(done.document());
         sink.write(done.document(), done.record());

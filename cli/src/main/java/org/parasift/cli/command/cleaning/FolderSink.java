@@ -1,77 +1,53 @@
 package org.parasift.cli.command.cleaning;
 
 import java.io.IOException;
-import java.nio.file.Path;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.CleanedArticle;
-import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.command.cleaning.FolderNames.Name;
 import org.parasift.cli.output.Console;
 import org.parasift.cli.output.Figures;
-import org.parasift.cli.output.OutputFolder;
 import org.parasift.cli.output.RecordOutput;
 import org.parasift.io.document.Document;
 import org.parasift.io.internal.write.CleanedRecords;
 import org.parasift.io.internal.write.CleanedRecords.Entry;
+import org.parasift.io.internal.write.Restorer;
+import org.parasift.train.io.Notices;
 
 /** Writes each cleaned record to its own file, for {@code --out-dir}. */
 final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
+    private static final String OTHER_RESULT = "a link to a file for which an earlier record has another result";
+
     private final RecordCleaner cleaning;
     private final CleanedRecords.Options options;
-    private final Target target;
+    private final FolderTarget target;
+    private final FolderNames names;
     private final @Nullable RecordOutput spans;
     private final DocumentRun run;
 
+    /** The input files in the folder that could not be cleaned in place. */
+    private final Notices unreplaced = new Notices();
+
+    private String lastUnreplaced = "";
+
     /** The number of skipped articles that already had a file. */
     private long stale;
-
-    private boolean replacedInput;
-
-    /**
-     * The output folder, and what an interrupted run has left in it.
-     *
-     * @param journal lists the finished files if the input is cleaned in place; otherwise null
-     * @param staged receives the files that replace an input if the run also writes a log or rejects file; otherwise null
-     * @param keepsFiles whether, without a journal, a file that exists is finished
-     */
-    record Target(
-            Path path,
-            OutputFolder files,
-            @Nullable InPlaceJournal journal,
-            @Nullable StagedFiles staged,
-            boolean keepsFiles) {
-        boolean isFinished(String name) {
-            return journal == null ? keepsFiles && files.has(name) : journal.isFinished(name);
-        }
-
-        void write(String name, String text, boolean replacesInput) throws IOException {
-            if (replacesInput && staged != null) {
-                staged.add(name, text);
-                return;
-            }
-            if (journal != null) {
-                journal.add(name, text);
-            }
-            files.write(name, text);
-        }
-
-        void complete() throws IOException {
-            if (journal != null) {
-                journal.complete();
-            }
-        }
-    }
 
     /** Creates a sink for the records of a run. Without {@code --removed}, {@code spans} is null. */
     FolderSink(
             RecordCleaner cleaning,
             CleanedRecords.Options options,
-            Target target,
+            FolderTarget target,
             @Nullable RecordOutput spans,
             DocumentRun run) {
         this.cleaning = cleaning;
         this.options = options;
         this.target = target;
+        this.names =
+                new FolderNames(target.path(), target.files(), cleaning.input().readOptions(), options.format());
         this.spans = spans;
         this.run = run;
     }
@@ -79,7 +55,7 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     /** Cleans and writes the records, and returns the exit code. */
     int fill(Console console) throws IOException {
         int exitCode = run.run(this::clean, this);
-        target.complete();
+        unreplaced.lines().forEach(console::complain);
         if (stale > 0) {
             console.complain(target.path() + " already had " + Figures.count(stale, "file")
                     + " of skipped articles; none was deleted");
@@ -87,57 +63,97 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
         return exitCode;
     }
 
-    /** Returns whether an input file was cleaned in place. */
-    boolean replacedInput() {
-        return replacedInput;
-    }
-
     private CleanedRecord clean(Document document) {
-        String name = target.files().name(document);
-        return target.isFinished(name)
-                ? CleanedRecord.SKIPPED
-                : cleaning.clean(new CleanedRecords(options), document, name);
+        Name name = names.of(document);
+        try {
+            return document instanceof Document.Text && target.isFinished(name)
+                    ? CleanedRecord.SKIPPED
+                    : cleaning.clean(new CleanedRecords(options), document, name.path());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Override
     public void write(Document document, CleanedRecord cleaned) throws IOException {
         Entry entry = cleaned.entry().get();
-        CleanedArticle result = cleaned.result();
         cleaning.tally().add(document, cleaned);
-        String name = target.files().name(document);
-        if (document instanceof Document.Text && !target.files().take(name)) {
-            run.fail(name + ": two records have this name (expected ids that differ)");
-            return;
-        }
-        if (result != null && options.skipOffTopic() && result.isDroppedAsOffTopic()) {
-            stale += target.files().has(name) ? 1 : 0;
-        } else if (document instanceof Document.Text text && !target.isFinished(name)) {
-            Path file = target.path().resolve(name);
-            Optional<String> conflict = cleaning.tally().guard().conflict(file);
-            boolean inPlace = conflict.isPresent() && canCleanInPlace(text, file);
-            if (conflict.isPresent() && !inPlace) {
-                run.fail(name + ": --out-dir would overwrite " + conflict.get());
-                return;
-            }
-            replacedInput |= inPlace;
-            target.write(name, entry.text(), inPlace);
-        }
+        String log = document instanceof Document.Text text ? write(text, cleaned.result(), entry) : entry.log();
         if (spans != null) {
-            spans.write(entry.log());
+            spans.write(log);
+        }
+    }
+
+    /** Writes an article, unless an interrupted run has finished it and the result is null. Returns its log line. */
+    private String write(Document.Text text, @Nullable CleanedArticle result, Entry entry) throws IOException {
+        Name name = names.of(text);
+        boolean omitted = result != null && options.skipOffTopic() && result.isDroppedAsOffTopic();
+        Optional<String> conflict = conflict(name);
+        if (conflict.isPresent() && !omitted) {
+            return fail(name, "--out-dir would overwrite " + conflict.get());
+        }
+        if (conflict.isEmpty() && !target.files().take(name.path())) {
+            return fail(name, "two records have this name (expected ids that differ)");
+        }
+        if (result == null) {
+            target.keep(name);
+            return "";
+        }
+        stale += omitted && target.files().has(name.path()) ? 1 : 0;
+        if (name.inPlace()) {
+            return replace(name, entry, omitted);
+        }
+        if (!omitted) {
+            if (!target.write(name, entry.text().getBytes(StandardCharsets.UTF_8))) {
+                return fail(name, OTHER_RESULT);
+            }
+            noteUnreplaced(name, text.origin().file());
+        }
+        return entry.log();
+    }
+
+    /** Stages an article's own file. That of an omitted article is staged unchanged, so that an edit is noticed. */
+    private String replace(Name name, Entry entry, boolean omitted) throws IOException {
+        byte[] original = Files.readAllBytes(target.path().resolve(name.path()));
+        if (!target.write(name, omitted ? original : entry.text().getBytes(StandardCharsets.UTF_8))) {
+            return fail(name, OTHER_RESULT);
+        }
+        return spans == null ? "" : Restorer.restorable(entry.log(), entry.text(), original);
+    }
+
+    /** Describes the input or output that a record's file would replace, other than its own source. */
+    private Optional<String> conflict(Name name) {
+        return name.inPlace()
+                ? Optional.empty()
+                : cleaning.tally().guard().conflict(target.path().resolve(name.path()));
+    }
+
+    private String fail(Name name, String cause) {
+        run.fail(name.path() + ": " + cause);
+        return "";
+    }
+
+    private void noteUnreplaced(Name name, String source) {
+        if (target.isInput() && name.obstacle().isPresent() && !source.equals(lastUnreplaced)) {
+            String cause = name.obstacle().get();
+            unreplaced.add("not cleaned in place, because " + cause + "; each result is a new file", source);
+            lastUnreplaced = source;
         }
     }
 
     @Override
-    public void skip(Document document) throws IOException {
-        target.files().take(target.files().name(document));
-        cleaning.tally().add(document, CleanedRecord.SKIPPED);
+    public void failed(Document.Text text) throws IOException {
+        cleaning.tally().addUnchecked(text);
     }
 
-    /** Returns whether a file is the source of a record, and can be replaced without losing anything else. */
-    private boolean canCleanInPlace(Document.Text text, Path file) throws IOException {
-        String source = text.origin().file();
-        return OverwriteGuard.same(file, Path.of(source))
-                && InPlaceCleaning.obstacle(source, cleaning.input().readOptions(), options.format(), true)
-                        .isEmpty();
+    @Override
+    public void skip(Document document) throws IOException {
+        Name name = names.of(document);
+        if (document instanceof Document.Text
+                && conflict(name).isEmpty()
+                && target.files().take(name.path())) {
+            target.keep(name);
+        }
+        cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }
 }

@@ -14,6 +14,8 @@ import org.parasift.io.document.ReadOptions;
 
 /** Decides whether cleaned output may replace its input: only if nothing but boilerplate would be lost. */
 final class InPlaceCleaning {
+    static final String OTHER_FORMAT = "the output has another format";
+
     private InPlaceCleaning() {}
 
     /**
@@ -33,17 +35,22 @@ final class InPlaceCleaning {
                     return Optional.of("a record would be lost: " + failure.reason());
                 }
                 if (document instanceof Document.Text text && !isOwnFormat(text.origin(), to)) {
-                    return Optional.of("the output has another format");
+                    return Optional.of(OTHER_FORMAT);
                 }
-                if (singleRecord && i > 0) {
-                    return Optional.of("it holds several records");
+                if (singleRecord && (i > 0 || isInArray(document))) {
+                    return Optional.of("it holds a list of records");
                 }
             }
             return Optional.empty();
         }
     }
 
-    private static boolean isOwnFormat(Document.Origin origin, OutputFormat to) {
+    private static boolean isInArray(Document document) {
+        return document instanceof Document.Text text && isJsonAfter(text.origin(), before -> before.contains("["));
+    }
+
+    /** Returns whether a record is written in the format that it was read in. */
+    static boolean isOwnFormat(Document.Origin origin, OutputFormat to) {
         return switch (to) {
             case CSV -> origin.format() == Format.CSV;
             case TSV -> origin.format() == Format.TSV;

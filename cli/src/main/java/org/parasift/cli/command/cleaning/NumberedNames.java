@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.regex.Pattern;
+import org.parasift.classify.internal.file.FileReplacement;
 
 /** Numbers file names before their suffix, so that files which would have the same name can all be kept. */
 final class NumberedNames {
@@ -17,12 +19,14 @@ final class NumberedNames {
         return number == 1 ? name : SUFFIX.matcher(name).replaceFirst("-" + number + "$0");
     }
 
-    /** Copies a file to the first free numbered name beside it, and returns the copy. */
+    /** Copies a file to the first free numbered name beside it, with its permissions, and returns the copy once it is on disk. */
     static Path copy(Path file) throws IOException {
         for (int number = 2; ; number++) {
             Path copy = file.resolveSibling(of(file.getFileName().toString(), number));
             if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
-                return Files.copy(file, copy);
+                Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
+                FileReplacement.flush(copy);
+                return copy;
             }
         }
     }

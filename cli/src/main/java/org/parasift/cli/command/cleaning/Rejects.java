@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.parasift.classify.CleanedArticle;
 import org.parasift.cli.command.OptionValues;
 import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
@@ -21,7 +20,7 @@ import org.parasift.io.internal.write.OriginalRecords;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Writes off-topic articles unchanged for {@code --rejects}. A file has the format that its name selects, or else that of the first
+ * Writes off-topic articles, and those that could not be cleaned, unchanged for {@code --rejects}. A file has the format that its name selects, or else that of the first
  * article. A folder gets one file per article.
  */
 final class Rejects implements Closeable {
@@ -70,24 +69,30 @@ final class Rejects implements Closeable {
         records(text).expect(text);
     }
 
-    /**
-     * Receives every article in order, since a table gets its header even if none is rejected. The result is null for an article that
-     * an interrupted run has finished.
-     */
-    void write(Document.Text text, @Nullable CleanedArticle result, OverwriteGuard guard) throws IOException {
-        boolean rejected = result != null && result.isDroppedAsOffTopic();
+    /** Receives every article in order, since a table gets its header even if none is rejected. */
+    void write(Document.Text text, boolean rejected, OverwriteGuard guard) throws IOException {
         if (folder == null) {
-            String record = records(text).next(text, rejected);
-            out.write(result == null ? "" : array.next(record));
-        } else if (result == null) {
-            folder.skip(text);
+            out.write(array.next(records(text).next(text, rejected)));
         } else if (rejected) {
             folder.add(text, guard);
         }
     }
 
-    void end() throws IOException {
+    /** Receives an article that an interrupted run has finished. */
+    void skip(Document.Text text) throws IOException {
+        if (folder == null) {
+            records(text).next(text, false);
+        } else {
+            folder.skip(text);
+        }
+    }
+
+    /** Ends the output. If the run replaces its input, a folder is flushed to disk, as a file always is. */
+    void end(boolean replacesInput) throws IOException {
         out.write(array.end());
+        if (folder != null && replacesInput) {
+            folder.flush();
+        }
     }
 
     @Override

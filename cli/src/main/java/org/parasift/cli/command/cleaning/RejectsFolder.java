@@ -71,6 +71,11 @@ final class RejectsFolder implements Closeable {
         }
     }
 
+    /** Flushes the files of this run to disk. */
+    void flush() throws IOException {
+        folder.flush();
+    }
+
     private boolean isAlreadyCopied(Document.Text text) {
         return isCopiedWhole(text) && text.origin().file().equals(lastSource);
     }

@@ -7,7 +7,6 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +17,7 @@ import org.parasift.cli.command.options.OverwriteGuard;
 import org.parasift.cli.command.options.SingleOutputOption;
 import org.parasift.cli.output.OutputFolder;
 import org.parasift.io.internal.write.Restorer;
+import org.parasift.train.io.AtomicFile;
 import org.parasift.train.io.Decompression;
 import org.parasift.train.io.IoMessages;
 import picocli.CommandLine.Command;
@@ -75,9 +75,7 @@ public final class RestoreCommand extends BaseCommand {
         try (BufferedReader log = open(removed.toString())) {
             Restorer restorer = new Restorer(log, removed.toString(), cleaned, this::lost);
             if (folder != null) {
-                try (OutputFolder into = OutputFolder.open(folder, "")) {
-                    restorer.fromFolder((name, text) -> write(into, name, text));
-                }
+                toFolder(restorer, folder);
             } else if (fromFolder) {
                 output.write(console, out -> restorer.fromFolder((name, text) -> out.write(text)));
             } else {
@@ -86,6 +84,44 @@ public final class RestoreCommand extends BaseCommand {
                 }
             }
             console.counts().add(restorer.records());
+        }
+    }
+
+    /** Restores every file before it writes any, so that a file that does not match the log leaves the folder unchanged. */
+    @SuppressWarnings("try") // the output folder is opened for its lock
+    private void toFolder(Restorer restorer, Path path) throws IOException {
+        boolean inPlace = OverwriteGuard.same(path, Path.of(cleaned));
+        String command = "restore " + Path.of(cleaned).toRealPath() + " "
+                + removed.toAbsolutePath().normalize();
+        try (OutputFolder locked = OutputFolder.open(path, "")) {
+            Optional<ReplacementPlan> interrupted = FolderTarget.finishReplacing(path);
+            if (inPlace
+                    && interrupted
+                            .filter(plan -> plan.command().equals(command))
+                            .isPresent()) {
+                console.complain(path + ": replaced the remaining files of the interrupted run");
+                return;
+            }
+            StagedFiles staged = StagedFiles.open(path, command, false);
+            ReplacementPlan plan;
+            try {
+                restorer.fromFolder(inPlace, (name, original) -> stage(staged, path.resolve(name), name, original));
+                plan = staged.prepare();
+            } catch (IOException | RuntimeException e) {
+                staged.discard();
+                throw e;
+            }
+            plan.apply();
+        }
+    }
+
+    private void stage(StagedFiles staged, Path file, String name, byte[] original) throws IOException {
+        Optional<String> conflict = guard.conflict(file);
+        if (conflict.isPresent()) {
+            throw new IOException(name + ": --out-dir would overwrite " + conflict.get());
+        }
+        if (!staged.add(name, original)) {
+            throw new IOException(file + ": the log has two different originals for this file");
         }
     }
 
@@ -99,18 +135,10 @@ public final class RestoreCommand extends BaseCommand {
     @Override
     protected OverwriteGuard checkFiles() throws IOException {
         Set<String> options = Set.of("--output");
-        boolean inPlace = folder != null || !Files.isDirectory(Path.of(cleaned));
+        boolean toStream = output.file().filter(AtomicFile::isDevice).isPresent();
+        boolean inPlace = folder != null || !(toStream || Files.isDirectory(Path.of(cleaned)));
         return new OverwriteGuard(
                 spec, Set.of("--output", "--out-dir"), OverwriteGuard.outputs(spec, options), inPlace, false);
-    }
-
-    private void write(OutputFolder into, String name, byte[] original) throws IOException {
-        Optional<String> conflict =
-                guard.conflict(Objects.requireNonNull(folder).resolve(name));
-        if (conflict.isPresent()) {
-            throw new IOException(name + ": --out-dir would overwrite " + conflict.get());
-        }
-        into.write(name, original);
     }
 
     private BufferedReader open(String name) throws IOException {

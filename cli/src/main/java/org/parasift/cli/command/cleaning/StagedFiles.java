@@ -1,73 +1,208 @@
 package org.parasift.cli.command.cleaning;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.file.Destination;
+import org.parasift.classify.internal.file.FileAccess;
+import org.parasift.classify.internal.file.FileReplacement;
 import org.parasift.train.io.AtomicFile;
+import org.parasift.train.io.IoMessages;
 
 /**
- * Holds back the new content of files that are cleaned in place until the run's log and rejects are complete, so that an
- * interrupted run never has the only copy of a text in an unfinished file. The content waits in a hidden subfolder.
+ * Collects new content for the files of a folder, without changing any of them. {@link #prepare} then returns the {@link
+ * ReplacementPlan} that puts the content in place. In between, a command completes its log and rejects, so an interrupted run never
+ * has the only copy of a text in an unfinished file. The caller must hold the folder's lock.
+ *
+ * <p>The content waits in a hidden subfolder that only the user can read. Its file {@code index} has the command, followed by one
+ * {@link StagedFile} per line. Nothing is flushed before {@link #prepare}, so a resumed run verifies the checksums.
  */
-final class StagedFiles {
+final class StagedFiles implements Closeable {
     private final Path folder;
-    private final Path staging;
+    private final StagingFolder staging;
+    private final String command;
 
-    /** Exists while the staged files are being applied. */
-    private final Path marker;
+    /** What an interrupted run has staged, by name. It does not change once the records are being read. */
+    private final Map<String, StagedFile> earlier = new HashMap<>();
 
-    StagedFiles(Path folder) {
+    /** What this run has staged or kept, by the real path of the file to replace. */
+    private final Map<Path, StagedFile> files = new LinkedHashMap<>();
+
+    private @Nullable OutputStream index;
+    private boolean continued;
+    private int nextNumber;
+
+    private StagedFiles(Path folder, String command) {
         this.folder = folder;
-        this.staging = folder.resolve(".parasift.staged");
-        this.marker = folder.resolve(".parasift.applying");
+        this.staging = new StagingFolder(folder);
+        this.command = command;
     }
 
-    /** Stores the new content of a file in the folder. */
-    void add(String name, String text) throws IOException {
-        AtomicFile.write(staging.resolve(name), text);
-    }
-
-    /** Returns whether this run, or the one that it continues, has staged a file. */
-    boolean exist() {
-        return Files.isDirectory(staging);
-    }
-
-    /** Returns whether a run was interrupted while it replaced the files. Only {@link #apply} remains to be done. */
-    boolean arePartlyApplied() {
-        return Files.exists(marker);
-    }
-
-    /** Replaces the files with their staged content. It can be repeated after an interruption. */
-    void apply() throws IOException {
-        if (exist()) {
-            Files.write(marker, new byte[0]);
+    /**
+     * Starts or continues staging. What another command has staged is discarded.
+     *
+     * @param command describes everything that determines the new content
+     * @param resume whether to keep what the same command has staged
+     */
+    static StagedFiles open(Path folder, String command, boolean resume) throws IOException {
+        StagedFiles opened = new StagedFiles(folder, command.replaceAll("\\R", " "));
+        List<String> lines = resume ? StagingFolder.lines(opened.staging.index()) : List.of();
+        opened.continued = !lines.isEmpty() && lines.get(0).equals(opened.command);
+        if (!opened.continued) {
+            opened.staging.delete();
+            return opened;
         }
-        for (Path staged : childrenFirst()) {
-            if (Files.isRegularFile(staged)) {
-                // Unlike a move, this follows a symbolic link at the target.
-                AtomicFile.write(folder.resolve(staging.relativize(staged)), out -> Files.copy(staged, out));
+        for (StagedFile file : StagingFolder.files(lines)) {
+            opened.earlier.put(file.name(), file);
+            opened.nextNumber = Math.max(opened.nextNumber, file.number() + 1);
+        }
+        return opened;
+    }
+
+    /** Returns whether this run continues the staging of an interrupted one. */
+    boolean isContinued() {
+        return continued;
+    }
+
+    /** Stages content on behalf of an interrupted run that stored it in another way. */
+    void adopt(String name, byte[] content) throws IOException {
+        earlier.put(name, store(name, content));
+        continued = true;
+    }
+
+    /** Returns whether an interrupted run has staged a file, and neither the file nor its new content has changed. Thread-safe. */
+    boolean isStaged(String name) throws IOException {
+        StagedFile file = earlier.get(name);
+        return file != null && isOriginal(file) && isIntact(file);
+    }
+
+    /** Keeps what an interrupted run has staged under a name, if anything. Its other files are not applied. */
+    void keep(String name) throws IOException {
+        StagedFile file = earlier.get(name);
+        if (file == null) {
+            return;
+        }
+        if (!isIntact(file)) {
+            throw new IOException(folder.resolve(name)
+                    + ": the content that the interrupted run staged is damaged (start again without --resume)");
+        }
+        files.putIfAbsent(target(name), file);
+    }
+
+    /** Stages the new content of a file. Returns false if the file already has other content under another name, such as a link. */
+    boolean add(String name, byte[] content) throws IOException {
+        Path file = folder.resolve(name);
+        if (AtomicFile.isDevice(file)) {
+            AtomicFile.write(file, out -> out.write(content));
+            return true;
+        }
+        try {
+            Path target = target(name);
+            StagedFile other = files.get(target);
+            if (other != null) {
+                return other.after().equals(StagedFile.checksum(content));
             }
-            Files.delete(staged);
+            StagedFile staged = store(name, content);
+            if (staged.isChange()) {
+                requireReplaceable(target);
+            }
+            files.put(target, staged);
+            return true;
+        } catch (IOException e) {
+            throw new IOException(IoMessages.of(file.toString(), e) + "; no file was replaced", e);
         }
-        Files.deleteIfExists(marker);
     }
 
-    /** Deletes what an earlier run has staged, which leaves the inputs as they were before it. */
+    /** Creates the hidden subfolder, if that has not happened yet. */
+    void begin() throws IOException {
+        index();
+    }
+
+    /** Flushes the new content to disk. Throws if a file has changed since it was staged. */
+    ReplacementPlan prepare() throws IOException {
+        close();
+        List<StagedFile> changes = new ArrayList<>();
+        for (StagedFile file : files.values()) {
+            if (!isOriginal(file)) {
+                throw new IOException(folder.resolve(file.name())
+                        + ": changed during the run, so no file was replaced (start again without --resume)");
+            }
+            if (file.isChange()) {
+                FileReplacement.flush(staging.content(file));
+                changes.add(file);
+            }
+        }
+        return new ReplacementPlan(folder, command, changes);
+    }
+
+    /** Deletes the staged content. */
     void discard() throws IOException {
-        for (Path staged : childrenFirst()) {
-            Files.delete(staged);
+        close();
+        staging.delete();
+    }
+
+    private StagedFile store(String name, byte[] content) throws IOException {
+        OutputStream lines = index();
+        StagedFile file = new StagedFile(
+                nextNumber++, StagedFile.checksum(folder.resolve(name)), StagedFile.checksum(content), name);
+        if (file.isChange()) {
+            Files.write(staging.content(file), content);
+        }
+        lines.write(file.line().getBytes(UTF_8)); // unbuffered, so that no checkpoint of the log is ahead of it
+        return file;
+    }
+
+    private OutputStream index() throws IOException {
+        if (index == null) {
+            if (!Files.exists(staging.path())) {
+                FileAccess.createPrivateFolder(staging.path());
+                Files.write(staging.index(), command.getBytes(UTF_8));
+            }
+            index = Files.newOutputStream(staging.index(), StandardOpenOption.APPEND);
+        }
+        return index;
+    }
+
+    private Path target(String name) throws IOException {
+        Path file = folder.resolve(name);
+        return Files.exists(file) ? file.toRealPath() : Destination.linked(file).toAbsolutePath();
+    }
+
+    /** Finds the usual obstacles while every file is still unchanged. */
+    private static void requireReplaceable(Path target) throws IOException {
+        if (Files.isDirectory(target)) {
+            throw new IOException("a folder (expected a file name)");
+        }
+        Path parent = FileReplacement.folderOf(target);
+        if (Files.exists(parent) && !(Files.isDirectory(parent) && Files.isWritable(parent))) {
+            throw new IOException(parent + " is not a writable folder");
         }
     }
 
-    private List<Path> childrenFirst() throws IOException {
-        if (!exist()) {
-            return List.of();
-        }
-        try (Stream<Path> paths = Files.walk(staging)) {
-            return paths.sorted(Comparator.reverseOrder()).toList();
+    private boolean isOriginal(StagedFile file) throws IOException {
+        return StagedFile.checksum(folder.resolve(file.name())).equals(file.before());
+    }
+
+    private boolean isIntact(StagedFile file) throws IOException {
+        return !file.isChange() || StagedFile.checksum(staging.content(file)).equals(file.after());
+    }
+
+    /** Closes the index. The content stays, so that the run can be resumed. */
+    @Override
+    public void close() throws IOException {
+        if (index != null) {
+            index.close();
         }
     }
 }

@@ -60,6 +60,11 @@ final class StreamSink implements DocumentRun.Sink<CleanedRecord> {
     }
 
     @Override
+    public void failed(Document.Text text) throws IOException {
+        cleaning.tally().addUnchecked(text);
+    }
+
+    @Override
     public void skip(Document document) throws IOException {
         records.skip(document, text -> text.clean(cleaning.cleaner()));
         cleaning.tally().add(document, CleanedRecord.SKIPPED);

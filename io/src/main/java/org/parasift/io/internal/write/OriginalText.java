@@ -16,10 +16,7 @@ final class OriginalText {
 
     /** Rebuilds a text. Throws {@link MalformedDataException} if the cleaned text does not match the log. */
     static String of(JsonNode record, String kept) {
-        int expected = record.path("kept").asInt();
-        if (kept.length() != expected) {
-            throw new MalformedDataException(0, "a text of " + kept.length() + " instead of " + expected + " chars");
-        }
+        requireLength(kept, record.path("kept").asInt());
         int length = record.path("original").asInt();
         StringBuilder original = new StringBuilder(Math.max(16, length));
         int at = 0;
@@ -38,6 +35,21 @@ final class OriginalText {
                     0, "an original of " + original.length() + " instead of " + length + " chars");
         }
         return original.toString();
+    }
+
+    /** Throws {@link MalformedDataException} unless a cleaned text has the length that was logged. */
+    static void requireLength(String kept, int expected) {
+        if (kept.length() != expected) {
+            throw new MalformedDataException(0, "a text of " + kept.length() + " instead of " + expected + " chars");
+        }
+    }
+
+    /** Returns whether a text has the original's length, and every removed span in its place. */
+    static boolean isOriginal(JsonNode record, String text) {
+        return text.length() == record.path("original").asInt()
+                && JsonValues.of(record.path("spans"))
+                        .allMatch(span -> text.startsWith(
+                                span.path("text").asText(), span.path("start").asInt()));
     }
 
     /** Rebuilds a record that was written as JSONL: its original line, or its text. */

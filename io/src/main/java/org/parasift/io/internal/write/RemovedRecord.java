@@ -78,6 +78,15 @@ public final class RemovedRecord {
                 + "\n";
     }
 
+    /** Adds the original bytes to a log line, in place of any that it has. */
+    static String withSource(String line, byte[] original) {
+        String others = line.replaceFirst(", ?\"source\": ?\"[^\"]*\"", "");
+        String source = new JsonWriter()
+                .put("source", Base64.getEncoder().encodeToString(original))
+                .toString();
+        return others.substring(0, others.lastIndexOf('}')) + ", " + source.substring(1) + "\n";
+    }
+
     /** Returns the fields that all output formats share. */
     static JsonWriter spans(Document.Text text, List<RemovedSpan> spans, int kept, String file, String encoding) {
         int mark = text.origin().byteOrderMark() ? 1 : 0;

@@ -5,10 +5,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.Reader;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +33,7 @@ public final class Restorer {
     private boolean inArray;
 
     /** The charset of the last record, which also applies to the blank lines after it. */
-    private String encoding = "UTF-8";
+    private Charset encoding = StandardCharsets.UTF_8;
 
     /**
      * Creates a restorer.
@@ -53,27 +58,96 @@ public final class Restorer {
         void write(String name, byte[] original) throws IOException;
     }
 
-    /** Restores the files of a cleaned folder. */
+    /** Restores the files of a cleaned folder. A text file that is already in its original state is passed on as it is. */
     public void fromFolder(Sink sink) throws IOException {
+        fromFolder(false, sink);
+    }
+
+    /** Like {@link #fromFolder(Sink)}. If the sink replaces the cleaned files, those of omitted articles are checked too. */
+    public void fromFolder(boolean inPlace, Sink sink) throws IOException {
         for (JsonNode record = next(); record != null; record = next()) {
             if (isLost(record)) {
                 continue;
             }
-            String name = record.path("file").asText();
-            Path file = Path.of(cleaned).resolve(name).normalize();
-            if (name.isEmpty() || !file.startsWith(Path.of(cleaned).normalize())) {
-                throw mismatch("a line without the name of a file");
-            }
+            String name = fileName(record);
+            Path file = Path.of(cleaned).resolve(name);
+            boolean unread = record.has("omitted") && !(inPlace && Files.isRegularFile(file));
+            byte[] original;
             try {
-                String kept = record.has("omitted") ? "" : Files.readString(file);
-                sink.write(name, original(record, isJson(record) ? kept.replaceFirst("\n\\z", "") : kept));
+                original = ofFile(record, unread ? new byte[0] : Files.readAllBytes(file));
             } catch (MalformedDataException e) {
-                throw mismatch(String.valueOf(e.getMessage()));
-            } catch (CharacterCodingException e) {
-                throw mismatch(name + " is not UTF-8");
+                throw mismatch(name + " does not match: " + e.getMessage());
             } catch (IOException e) {
                 throw new IOException(IoMessages.of(file.toString(), e), e);
             }
+            sink.write(name, original);
+        }
+    }
+
+    /**
+     * Returns a log line from which a file that is cleaned in place can be restored exactly. It gets a copy of the original if the
+     * spans are not enough, as for replaced malformed bytes or blank lines after a JSON object.
+     */
+    public static String restorable(String line, String cleanedText, byte[] original) throws IOException {
+        Restorer restorer = new Restorer(new BufferedReader(Reader.nullReader(), 1), "", "", reason -> {});
+        try {
+            if (Arrays.equals(restorer.ofCleaned(JSON.readTree(line), cleanedText), original)) {
+                return line;
+            }
+        } catch (MalformedDataException e) {
+            // The copy is added below.
+        }
+        return RemovedRecord.withSource(line, original);
+    }
+
+    /** Returns the name of a record's file, which must lie inside the folder. */
+    private String fileName(JsonNode record) {
+        String name = record.path("file").asText();
+        try {
+            Path path = Path.of(name).normalize();
+            if (!path.toString().isEmpty() && path.getRoot() == null && !path.startsWith("..")) {
+                return name;
+            }
+        } catch (InvalidPathException e) {
+            // Refused below.
+        }
+        throw mismatch("a line without the name of a file");
+    }
+
+    /** Restores the content of a file, which may have been restored before. */
+    private byte[] ofFile(JsonNode record, byte[] content) {
+        if (record.has("source") && Arrays.equals(content, original(record, ""))) {
+            return content;
+        }
+        try {
+            return ofCleaned(record, utf8(content));
+        } catch (MalformedDataException e) {
+            boolean plain = !record.has("source") && !record.has("cell") && !isJson(record);
+            if (plain && OriginalText.isOriginal(record, new String(content, charset(record)))) {
+                return content;
+            }
+            throw e;
+        }
+    }
+
+    private byte[] ofCleaned(JsonNode record, String kept) {
+        // A copy of the original would silently undo any edit, so the length is compared where the log has it.
+        if (record.has("source") && !isJson(record)) {
+            OriginalText.requireLength(
+                    kept,
+                    record.path(record.has("written") ? "written" : "kept").asInt());
+        }
+        return original(record, isJson(record) ? kept.replaceFirst("\n\\z", "") : kept);
+    }
+
+    private static String utf8(byte[] content) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(content))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            throw new MalformedDataException(0, "bytes that are not UTF-8");
         }
     }
 
@@ -113,7 +187,7 @@ public final class Restorer {
 
     private byte[] original(JsonNode record, String kept) {
         if (record.has("spans")) {
-            encoding = record.path("encoding").asText("UTF-8");
+            encoding = charset(record);
         }
         if (record.has("source")) {
             try {
@@ -132,10 +206,15 @@ public final class Restorer {
     }
 
     private byte[] encoded(String original) {
+        return original.getBytes(encoding);
+    }
+
+    private Charset charset(JsonNode record) {
+        String name = record.path("encoding").asText("UTF-8");
         try {
-            return original.getBytes(Charset.forName(encoding));
+            return Charset.forName(name);
         } catch (IllegalArgumentException e) {
-            throw mismatch("the encoding " + MalformedDataException.quote(encoding));
+            throw mismatch("the encoding " + MalformedDataException.quote(name));
         }
     }
 

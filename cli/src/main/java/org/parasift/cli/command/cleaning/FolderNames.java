@@ -1,0 +1,78 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.output.OutputFolder;
+import org.parasift.io.Documents;
+import org.parasift.io.document.Document;
+import org.parasift.io.document.OutputFormat;
+import org.parasift.io.document.ReadOptions;
+
+/**
+ * Chooses each record's file for {@code --out-dir}. A file that is cleaned in place keeps its name, and any other is named after the
+ * record's id. Thread-safe.
+ */
+final class FolderNames {
+    private final Path folder;
+    private final OutputFolder files;
+    private final ReadOptions options;
+    private final OutputFormat format;
+
+    /** For each input file in the folder, why it cannot be cleaned in place. */
+    private final Map<String, Optional<String>> obstacles = new ConcurrentHashMap<>();
+
+    /**
+     * A record's file.
+     *
+     * @param path the path relative to the folder
+     * @param inPlace whether this is the record's own source, which may be replaced
+     * @param obstacle why the source cannot be replaced, if it is in the folder
+     */
+    record Name(String path, boolean inPlace, Optional<String> obstacle) {}
+
+    FolderNames(Path folder, OutputFolder files, ReadOptions options, OutputFormat format) {
+        this.folder = folder;
+        this.files = files;
+        this.options = options;
+        this.format = format;
+    }
+
+    Name of(Document document) {
+        String byId = files.name(document);
+        if (!(document instanceof Document.Text text) || text.origin().file().equals(Documents.STANDARD_INPUT)) {
+            return new Name(byId, false, Optional.empty());
+        }
+        Path source = Path.of(text.origin().file());
+        String own = text.origin().folder() + source.getFileName();
+        boolean hasOwnName = isSource(own, source);
+        if (!hasOwnName && !isSource(byId, source)) {
+            return new Name(byId, false, Optional.empty());
+        }
+        Optional<String> obstacle = obstacle(text.origin());
+        return new Name(hasOwnName && obstacle.isEmpty() ? own : byId, obstacle.isEmpty(), obstacle);
+    }
+
+    private boolean isSource(String name, Path source) {
+        Path file = folder.resolve(name);
+        return Files.isRegularFile(file) && OverwriteGuard.same(file, source);
+    }
+
+    private Optional<String> obstacle(Document.Origin origin) {
+        if (!InPlaceCleaning.isOwnFormat(origin, format)) {
+            return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
+        }
+        return obstacles.computeIfAbsent(origin.file(), file -> {
+            try {
+                return InPlaceCleaning.obstacle(file, options, format, true);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
+}

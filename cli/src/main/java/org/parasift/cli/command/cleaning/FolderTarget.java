@@ -1,0 +1,138 @@
+package org.parasift.cli.command.cleaning;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.parasift.cli.command.cleaning.FolderNames.Name;
+import org.parasift.cli.command.options.OverwriteGuard;
+import org.parasift.cli.output.OutputFiles;
+import org.parasift.cli.output.OutputFolder;
+
+/**
+ * The folder of {@code clean --out-dir}, and what an interrupted run has left in it. Files that are cleaned in place are {@linkplain
+ * StagedFiles staged}. If the folder is itself an input, new files are staged too, because a resumed run would read them.
+ */
+final class FolderTarget implements Closeable {
+    private final Path path;
+    private final OutputFolder files;
+    private final boolean isInput;
+    private final LegacyInPlaceRun legacy;
+    private boolean replacesInput;
+
+    /** Whether a resumed run finds the finished records by their files, because it has no checkpoint. */
+    private boolean resumesByFile;
+
+    /** Whether a file that exists and is not staged counts as finished. */
+    private boolean keepsFiles;
+
+    @SuppressWarnings("NullAway.Init") // set by begin
+    private StagedFiles staged;
+
+    /** Opens and locks a folder whose new files get the given suffix. */
+    FolderTarget(Path path, String suffix, List<String> inputs) throws IOException {
+        this.path = path;
+        this.files = OutputFolder.open(path, suffix);
+        this.isInput = inputs.stream().anyMatch(input -> OverwriteGuard.same(path, Path.of(input)));
+        this.replacesInput = isInput || inputs.stream().map(Path::of).anyMatch(this::holds);
+        this.legacy = new LegacyInPlaceRun(path);
+    }
+
+    private boolean holds(Path input) {
+        return Files.isRegularFile(input) && OverwriteGuard.same(input, path.resolve(input.getFileName()));
+    }
+
+    /** Returns whether an interrupted run has replaced only some files of a folder. */
+    static boolean isPartlyReplaced(Path folder) {
+        return new LegacyInPlaceRun(folder).isPartlyApplied() || Files.exists(new StagingFolder(folder).plan());
+    }
+
+    /** Replaces the remaining files of such a run, and returns its plan unless it was of release 0.4.0. */
+    static Optional<ReplacementPlan> finishReplacing(Path folder) throws IOException {
+        new LegacyInPlaceRun(folder).finish();
+        Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(folder);
+        if (plan.isPresent()) {
+            plan.get().apply();
+        }
+        return plan;
+    }
+
+    /**
+     * Starts or continues a run, and returns its staging area, which the caller closes.
+     *
+     * @param checkpointed the log and the rejects file, or null if there are none
+     * @param writesOthers whether the run has a log or rejects, to which an existing file has contributed nothing
+     */
+    StagedFiles begin(String command, boolean resume, @Nullable OutputFiles checkpointed, boolean writesOthers)
+            throws IOException {
+        resumesByFile = resume && checkpointed == null;
+        keepsFiles = resume && !writesOthers;
+        boolean resumesByCount = checkpointed != null && checkpointed.records() > 0;
+        staged = StagedFiles.open(path, command, resumesByFile || resumesByCount);
+        if (resumesByFile) {
+            legacy.migrateJournal(staged);
+        } else if (resumesByCount) {
+            legacy.migrateStaged(staged);
+        }
+        legacy.delete();
+        if (replacesInput) {
+            staged.begin();
+        }
+        return staged;
+    }
+
+    Path path() {
+        return path;
+    }
+
+    OutputFolder files() {
+        return files;
+    }
+
+    /** Returns whether the folder itself is one of the inputs. */
+    boolean isInput() {
+        return isInput;
+    }
+
+    /** Returns whether the run works in place, so that an earlier log may have the only copy of some text. */
+    boolean replacesInput() {
+        return replacesInput;
+    }
+
+    /** Returns whether an interrupted run without a checkpoint has finished a file. Thread-safe. */
+    boolean isFinished(Name name) throws IOException {
+        return isStaged(name) ? resumesByFile && staged.isStaged(name.path()) : keepsFiles && files.has(name.path());
+    }
+
+    /** Keeps the result of a record that an interrupted run has finished. */
+    void keep(Name name) throws IOException {
+        if (name.inPlace() && !staged.isContinued()) {
+            throw new IOException(path + ": the files that the interrupted run staged are missing"
+                    + " (start again without --resume)");
+        }
+        replacesInput |= name.inPlace();
+        staged.keep(name.path());
+    }
+
+    /** Writes or stages a file. Returns false if the file already has other content under another name. */
+    boolean write(Name name, byte[] content) throws IOException {
+        replacesInput |= name.inPlace();
+        if (isStaged(name)) {
+            return staged.add(name.path(), content);
+        }
+        files.write(name.path(), content);
+        return true;
+    }
+
+    private boolean isStaged(Name name) {
+        return isInput || name.inPlace();
+    }
+
+    @Override
+    public void close() throws IOException {
+        files.close();
+    }
+}

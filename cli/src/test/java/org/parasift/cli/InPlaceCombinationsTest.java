@@ -1,0 +1,216 @@
+package org.parasift.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.parasift.cli.RandomCorpus.pick;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The part of {@link OutputCombinationsTest} for folders that are cleaned in place. Each run suffers a random fault, after which
+ * every original must be intact or restorable. Resuming must then give the result of an undisturbed run, and {@code restore} the
+ * original bytes, names, links and permissions.
+ */
+@Tag("slow")
+@DisabledOnOs(OS.WINDOWS)
+class InPlaceCombinationsTest {
+    private static final String EARLIER_LOG = "kept the earlier";
+
+    @TempDir
+    Path root;
+
+    private enum Fault {
+        NONE,
+        /** The run ends while it reads the folder. */
+        INTERRUPTED,
+        /** The same, and staged content that had not reached the disk is lost. */
+        POWER_FAILURE,
+        /** The same, and the user edits an article before resuming. */
+        EDITED,
+        /** New content cannot be stored. */
+        STAGING_FAILS,
+        /** The run ends after the last record, before the log is complete. */
+        INTERRUPTED_AT_END,
+        /** The list of files to replace cannot be stored. */
+        PLAN_FAILS,
+        /** The last file cannot be replaced. */
+        REPLACING_FAILS;
+
+        /** Returns whether the fault is timed by the message about an earlier log. */
+        boolean isLate() {
+            return compareTo(INTERRUPTED_AT_END) >= 0;
+        }
+    }
+
+    static IntStream seeds() {
+        return OutputCombinationsTest.seeds();
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void everyOriginalIsIntactOrRestorable(int seed) throws IOException {
+        Random random = new Random(new Random(seed).nextLong());
+        Fault fault = Fault.values()[seed % Fault.values().length];
+        List<String> flags = new ArrayList<>(Stream.of("--skip-off-topic", "--learn-templates", "--rejects=@/rejects/")
+                .filter(flag -> random.nextInt(3) == 0)
+                .toList());
+        flags.add(pick(random, List.of("--threads=1", "--threads=3")));
+        boolean logged = fault.isLate() || random.nextBoolean();
+        if (logged) {
+            flags.add("--removed=@/log.jsonl");
+        }
+        try {
+            check(fault, flags, logged, random.nextLong(), random.nextBoolean());
+        } catch (AssertionError | IOException | RuntimeException e) {
+            throw new AssertionError("seed " + seed + ", " + fault + ", " + flags + ": " + e.getMessage(), e);
+        }
+    }
+
+    private void check(Fault fault, List<String> flags, boolean logged, long seed, boolean restoresAtOnce)
+            throws IOException {
+        RandomFolder folder = RandomFolder.write(root.resolve("disturbed"), new Random(seed));
+        RandomFolder twin = RandomFolder.write(root.resolve("undisturbed"), new Random(seed));
+        Map<String, FolderState.File> originals = FolderState.of(folder.path());
+        if (fault.isLate()) {
+            Files.writeString(folder.path().resolveSibling("log.jsonl"), "an earlier log\n");
+        }
+
+        disturb(fault, folder.path(), clean(folder, flags));
+        if (fault == Fault.REPLACING_FAILS && restoresAtOnce) {
+            assertRestores(folder, originals);
+            return;
+        }
+        if (fault != Fault.NONE && fault != Fault.REPLACING_FAILS) {
+            assertThat(FolderState.of(folder.path())).as("intact").containsAllEntriesOf(originals);
+        }
+        if (fault == Fault.EDITED) {
+            edit(folder);
+            edit(twin);
+            originals = FolderState.of(twin.path());
+        }
+
+        succeed(clean(twin, flags));
+        assertCleaned(twin, originals, flags);
+        if (fault != Fault.NONE) {
+            resume(folder, flags, logged && (fault == Fault.POWER_FAILURE || fault == Fault.EDITED));
+        }
+        assertThat(FolderState.of(folder.path())).as("resumed").isEqualTo(FolderState.of(twin.path()));
+        if (logged) {
+            assertRestores(folder, originals);
+        }
+    }
+
+    private void disturb(Fault fault, Path folder, String[] command) throws IOException {
+        Path staging = folder.resolve(".parasift.pending");
+        switch (fault) {
+            case NONE -> succeed(command);
+            case INTERRUPTED, EDITED -> Run.interruptAtMessage(root, RandomFolder.BLANK, command);
+            case POWER_FAILURE -> {
+                Run.interruptAtMessage(root, RandomFolder.BLANK, command);
+                try (Stream<Path> files = Files.list(staging)) {
+                    for (Path file :
+                            files.filter(path -> !path.endsWith("index")).toList()) {
+                        Files.write(file, new byte[(int) Files.size(file)]);
+                    }
+                }
+            }
+            case STAGING_FAILS -> {
+                Path away = folder.resolveSibling("away");
+                fail(
+                        RandomFolder.BLANK,
+                        () -> Files.createFile(Files.move(staging, away).resolveSibling(staging)),
+                        command);
+                Files.delete(staging);
+                Files.move(away, staging);
+            }
+            case INTERRUPTED_AT_END -> Run.interruptAtMessage(root, EARLIER_LOG, command);
+            case PLAN_FAILS -> fail(EARLIER_LOG, () -> Files.createDirectory(staging.resolve("plan.partial")), command);
+            case REPLACING_FAILS -> InPlaceRecoveryTest.failToReplace(root, folder.resolve(RandomFolder.LAST), command);
+        }
+    }
+
+    private void fail(String message, Run.Action obstacle, String[] command) {
+        Run run = Run.atMessage(root, message, obstacle, command);
+        assertThat(run.code()).as(run.err()).isOne();
+    }
+
+    /** Replaces the first article in the order of reading, which the interrupted run has usually staged. */
+    private static void edit(RandomFolder folder) throws IOException {
+        Path file = folder.path()
+                .resolve(folder.articles().stream().sorted().findFirst().orElseThrow())
+                .toRealPath();
+        Files.delete(file);
+        Files.writeString(file, "Talks on a ceasefire resume in Istanbul\n" + Samples.TALKS + "\n" + Samples.TEASER);
+    }
+
+    /** Resumes a run. If its log no longer matches the files, it may refuse and must then succeed from the start. */
+    private void resume(RandomFolder folder, List<String> flags, boolean mayRefuse) {
+        List<String> resuming = new ArrayList<>(flags);
+        resuming.add("--resume");
+        Run run = Run.in(root, "", (Object[]) clean(folder, resuming));
+        if (mayRefuse && run.err().contains("start again without --resume")) {
+            succeed(clean(folder, flags));
+        } else {
+            assertThat(run.code()).as(run.err()).isZero();
+        }
+    }
+
+    private static void assertCleaned(RandomFolder folder, Map<String, FolderState.File> originals, List<String> flags)
+            throws IOException {
+        Map<String, FolderState.File> cleaned = FolderState.of(folder.path());
+        cleaned.remove("b-page.txt");
+        assertThat(cleaned).containsOnlyKeys(originals.keySet());
+        for (String name : folder.articles()) {
+            FolderState.File before = originals.get(name);
+            FolderState.File after = cleaned.get(name);
+            assertThat(after.permissions()).as(name).isEqualTo(before.permissions());
+            assertThat(after.link()).as(name).isEqualTo(before.link());
+            if (!before.content().replace("\0", "").contains("striker")) {
+                assertThat(after.content())
+                        .as(name)
+                        .contains("prisoners of war")
+                        .doesNotContain(Samples.TEASER);
+            } else if (flags.contains("--skip-off-topic")) {
+                assertThat(after).as(name).isEqualTo(before);
+            } else {
+                assertThat(after.content()).as(name).doesNotContain("striker");
+            }
+        }
+    }
+
+    private void assertRestores(RandomFolder folder, Map<String, FolderState.File> originals) throws IOException {
+        Path log = folder.path().resolveSibling("log.jsonl");
+        for (int repeats = 0; repeats < 2; repeats++) {
+            Run run = Run.in(root, "", "restore", folder.path(), "--out-dir", folder.path(), "--removed", log);
+            assertThat(run.err()).contains("1 failed (no paragraph)");
+            Map<String, FolderState.File> restored = FolderState.of(folder.path());
+            restored.remove("b-page.txt");
+            assertThat(restored).as("restored").isEqualTo(originals);
+        }
+    }
+
+    private void succeed(String[] command) {
+        Run run = Run.in(root, "", (Object[]) command);
+        assertThat(run.code()).as(run.err()).isZero();
+    }
+
+    /** Returns the command, with the folder's parent in place of {@code @}. The blank file is not an error. */
+    private static String[] clean(RandomFolder folder, List<String> flags) {
+        return Stream.concat(Stream.of("clean", "@/news", "--out-dir", "@/news", "--lenient"), flags.stream())
+                .map(word -> word.replace("@", folder.path().getParent().toString()))
+                .toArray(String[]::new);
+    }
+}
