@@ -1,15 +1,19 @@
 /** Classifies paragraphs and removes boilerplate. Has no third-party dependencies. */
-@SuppressWarnings("module") // the io module is compiled later
 module org.parasift.classify {
     requires transitive org.parasift.features;
     requires static org.jspecify;
 
-    // Subpackages are internal.
     exports org.parasift.classify;
-    exports org.parasift.classify.internal.language to
-            org.parasift.io;
-    exports org.parasift.classify.internal.template to
-            org.parasift.io;
-    exports org.parasift.classify.internal.text to
-            org.parasift.io;
+
+    // These packages serve Parasift's other jars and may change in any release. The exports are unqualified because
+    // those jars may be on the class path, which a qualified export cannot name.
+    exports org.parasift.classify.internal.file;
+    exports org.parasift.classify.internal.language;
+    exports org.parasift.classify.internal.markup;
+    exports org.parasift.classify.internal.multilabel;
+    exports org.parasift.classify.internal.segmenter;
+    exports org.parasift.classify.internal.template;
+    exports org.parasift.classify.internal.text;
+    exports org.parasift.classify.internal.topic;
+    exports org.parasift.classify.internal.weights;
 }

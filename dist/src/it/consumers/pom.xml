@@ -11,6 +11,7 @@
     <module>module-path</module>
     <module>class-path</module>
     <module>examples</module>
+    <module>training</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

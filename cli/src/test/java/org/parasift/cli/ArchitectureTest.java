@@ -21,7 +21,10 @@ import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.GeneralCodingRules;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
+import java.util.stream.Stream;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Calibration;
 import org.parasift.classify.Decision;
@@ -107,6 +110,14 @@ class ArchitectureTest {
             .beFreeOfCycles()
             .ignoreDependency(type(Verbs.class), resideInAPackage("org.parasift.cli.command.*"))
             .ignoreDependency(resideInAPackage("org.parasift.classify.internal.."), belongToAnyOf(VALUE_TYPES));
+
+    /** The other tests run on the class path, where a missing export goes unnoticed. */
+    @ArchTest
+    static final ArchRule otherJarsUseOnlyExportedPackages = noClasses()
+            .that()
+            .resideOutsideOfPackages(SHIPPED)
+            .should()
+            .dependOnClassesThat(resideInAnyPackage(SHIPPED).and(not(resideInAnyPackage(exportedPackages()))));
 
     /** Only the package {@code pipeline} runs passes, so their order can be read in one place. */
     @ArchTest
@@ -231,4 +242,14 @@ class ArchitectureTest {
             .should()
             .dependOnClassesThat(
                     describe("ObjectInputStream", type -> type.isAssignableTo(java.io.ObjectInputStream.class)));
+
+    /** Lists the unqualified exports of the named modules. */
+    private static String[] exportedPackages() {
+        return Stream.of("core", "features", "classify")
+                .flatMap(module -> ModuleFinder.of(Run.PROJECT.resolve(module + "/target/classes")).findAll().stream())
+                .flatMap(module -> module.descriptor().exports().stream())
+                .filter(export -> !export.isQualified())
+                .map(ModuleDescriptor.Exports::source)
+                .toArray(String[]::new);
+    }
 }
