@@ -179,7 +179,7 @@ def test_wrong_arguments_are_named(arguments, error, message):
 
 @pytest.mark.parametrize("dtype", [object, "string"])
 @pytest.mark.parametrize("index", [[7, 3, 5], ["a", "a", "b"], pandas.MultiIndex.from_arrays([[1, 1, 2], [2, 1, 1]])])
-def test_a_column_keeps_its_index_and_missing_values(dtype, index):
+def test_a_pandas_column_keeps_its_index_and_missing_values(dtype, index):
     table = pandas.DataFrame({"text": [TALKS, None, FOOTBALL], "title": [None, "A", "B"]}, index=index, dtype=dtype)
     result = parasift.clean_column(table["text"], titles=table["title"])
     assert result.index.equals(table.index)
@@ -188,13 +188,13 @@ def test_a_column_keeps_its_index_and_missing_values(dtype, index):
     assert result["topic_probability"].isna().tolist() == [False, True, False]
 
 
-def test_titles_are_aligned_with_a_column_by_index():
+def test_titles_are_aligned_with_a_pandas_column_by_index():
     titles = pandas.Series({1: "Football results", 2: "War in Ukraine"})
     result = parasift.clean_column(pandas.Series({2: FOOTBALL}), titles=titles)
     assert result["topic_probability"][2] == parasift.clean(FOOTBALL, title=titles[2]).topic_probability
 
 
-def test_an_empty_column_gives_an_empty_frame():
+def test_an_empty_pandas_column_gives_an_empty_frame():
     result = parasift.clean_column(pandas.Series([], dtype=object))
     assert (len(result), result.columns[0]) == (0, "text")
 

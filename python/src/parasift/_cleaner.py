@@ -120,8 +120,8 @@ class Cleaner:
         An article that is not about geopolitics is emptied, unless the cleaner has any_topic=True.
 
         The table is a pandas or polars DataFrame, an Arrow Table or a Hugging Face Dataset, according to
-        the library of the texts. For a list, it is a dict of lists. Missing texts stay missing. With pandas,
-        the frame has the index of the texts, and titles and sites that are Series are aligned by index.
+        the library of the texts. For a list, or a pandas array or index, it is a dict of lists. Missing texts
+        stay missing. A Series gives a frame with its index, by which titles and sites that are Series are aligned.
         """
         inputs = list(_columns.values(texts, "texts"))
         titles, sites = _columns.aligned(titles, texts), _columns.aligned(sites, texts)

@@ -70,10 +70,15 @@ def values(column: Iterable[Any], name: str) -> Iterator[Any]:
 
 
 def aligned(column: Any, texts: Any) -> Any:
-    """Aligns a pandas column with the index of a pandas column of texts, and leaves others unchanged."""
-    if library(texts) == library(column) == "pandas" and hasattr(column, "index"):
+    """Aligns a pandas Series with the index of a Series of texts, and leaves other columns unchanged."""
+    if _is_series(texts) and _is_series(column):
         return column.reindex(texts.index)
     return column
+
+
+def _is_series(column: object) -> bool:
+    """Tests for a pandas Series. The arrays and indexes of pandas have no index, and count as lists."""
+    return library(column) == "pandas" and hasattr(column, "index") and not is_table(column)
 
 
 def of_results(texts: Iterable[object], results: Iterable[Cleaned], spans: bool) -> Columns:
@@ -89,7 +94,7 @@ def of_results(texts: Iterable[object], results: Iterable[Cleaned], spans: bool)
 def table_like(texts: Any, columns: Columns) -> Any:
     """Returns the columns as a table of the library that the texts belong to."""
     match library(texts):
-        case "pandas":
+        case "pandas" if _is_series(texts):
             return _pandas_frame(columns, texts.index)
         case "polars":
             return _polars_frame(columns)
