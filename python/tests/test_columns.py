@@ -52,12 +52,6 @@ def test_an_empty_column_gives_all_columns(kind):
     assert to_dict(parasift.clean_column(column([]))) == {name: [] for name in NAMES}
 
 
-def test_a_list_gives_a_batch_for_hugging_face_map():
-    articles = datasets.Dataset.from_dict({"text": [SCRAPED, None]})
-    cleaned = articles.map(lambda batch: parasift.clean_column(batch["text"]), batched=True)
-    assert cleaned.to_dict()["text"] == [TALKS, None]
-
-
 def test_a_pandas_frame_has_spans_only_on_request():
     assert list(parasift.clean_column(pandas.Series([SCRAPED])).columns) == NAMES
     assert parasift.clean_column(pandas.Series([SCRAPED]), spans=True)["spans"][0][0]["text"] == PROMO

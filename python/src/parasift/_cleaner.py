@@ -8,7 +8,7 @@ import uuid
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any, Literal
 
-from . import _batches, _columns, _process, _records
+from . import _batches, _columns, _dataset_map, _process, _records
 from ._errors import OffTopicWarning, RecordError, warn
 from ._options import Options, arguments, file_times, has_topic_option, template_content
 from ._records import Request
@@ -122,11 +122,15 @@ class Cleaner:
         The table is a pandas or polars DataFrame, an Arrow Table or a Hugging Face Dataset, according to
         the library of the texts. For a list, or a pandas array or index, it is a dict of lists. Missing texts
         stay missing. A Series gives a frame with its index, by which titles and sites that are Series are aligned.
+
+        Inside Dataset.map, the dict replaces only the column "text". Any other name that the dataset has already
+        gets the prefix "parasift_".
         """
         inputs = list(_columns.values(texts, "texts"))
         titles, sites = _columns.aligned(titles, texts), _columns.aligned(sites, texts)
         results = self.clean_many(inputs, titles=titles, sites=sites, html=html, errors=errors, spans=spans)
-        return _columns.table_like(texts, _columns.of_results(inputs, results, spans))
+        columns = _columns.of_results(inputs, results, spans)
+        return _dataset_map.adapted(_columns.table_like(texts, columns), columns)
 
     def close(self) -> None:
         """Ends the process, as garbage collection and exit do. A later call starts a new one.

@@ -125,22 +125,30 @@ def _polars_frame(columns: Columns) -> Any:
     import polars
 
     types: dict[str, Any] = {**_TYPES, "spans": polars.List(polars.Struct(_SPAN_TYPES))}
-    return polars.DataFrame(_storable(columns), schema={name: types[name] for name in columns})
+    storable = {name: _storable(name, items) for name, items in columns.items()}
+    return polars.DataFrame(storable, schema={name: types[name] for name in columns})
 
 
 def _arrow_table(columns: Columns) -> Any:
     import pyarrow
 
+    return pyarrow.table({name: arrow_array(name, items) for name, items in columns.items()})
+
+
+def arrow_array(name: str, items: list[Any]) -> Any:
+    """Converts a column of results to Arrow, with a type that depends only on its name."""
+    import pyarrow
+
     arrow = {str: pyarrow.string(), int: pyarrow.int64(), float: pyarrow.float64()}
-    types = {name: arrow[kind] for name, kind in _TYPES.items()}
-    types["spans"] = pyarrow.list_(pyarrow.struct({name: arrow[kind] for name, kind in _SPAN_TYPES.items()}))
-    return pyarrow.table(_storable(columns), schema=pyarrow.schema({name: types[name] for name in columns}))
+    span = pyarrow.struct({field: arrow[kind] for field, kind in _SPAN_TYPES.items()})
+    return pyarrow.array(_storable(name, items), pyarrow.list_(span) if name == "spans" else arrow[_TYPES[name]])
 
 
-def _storable(columns: Columns) -> Columns:
-    """Adapts the columns to typed UTF-8 storage, which cannot hold a failed input that is not a string."""
-    texts = [text if isinstance(text, str) else None for text in columns["text"]]
-    return {name: _without_surrogates(items) for name, items in {**columns, "text": texts}.items()}
+def _storable(name: str, items: list[Any]) -> Any:
+    """Adapts a column to typed UTF-8 storage, which cannot hold a failed input that is not a string."""
+    if name == "text":
+        items = [text if isinstance(text, str) else None for text in items]
+    return _without_surrogates(items)
 
 
 def _without_surrogates(value: Any) -> Any:
