@@ -137,6 +137,36 @@ def test_grid_search_over_a_pipeline():
     assert search.predict(pandas.DataFrame({"text": NEW, "year": 2021})).tolist() == ["sport", "food", "space"]
 
 
+@pytest.fixture
+def routing():
+    with sklearn.config_context(enable_metadata_routing=True):
+        yield
+
+
+@pytest.mark.usefixtures("routing")
+def test_metadata_routing_passes_weights_only_on_request(fitted):
+    classifier = pickle.loads(pickle.dumps(fitted))
+    pipeline, y, weights = Pipeline([("model", classifier)]), ["sport", "food", "other"], [1, 1, 2]
+    assert pipeline.score(NEW, y) == pytest.approx(2 / 3)
+    with pytest.raises(sklearn.exceptions.UnsetMetadataPassedError, match=r"TextClassifier\.set_score_request"):
+        pipeline.score(NEW, y, sample_weight=weights)
+    classifier.set_score_request(sample_weight=True)
+    assert pipeline.score(NEW, y, sample_weight=weights) == 0.5
+    classifier.set_score_request(sample_weight="importance")
+    assert clone(pipeline).get_metadata_routing().consumes("score", ["importance", "sample_weight"]) == {"importance"}
+
+
+@pytest.mark.usefixtures("routing")
+def test_metadata_routing_reaches_the_clones_in_model_selection():
+    texts, y = TEXTS + NEW, [*LABELS, "sport", "food", "food"]
+    weights = {"sample_weight": numpy.array([1] * 26 + [2])}
+    options = {"cv": [(range(24), range(24, 27))], "error_score": "raise"}
+    classifier = quick().set_score_request(sample_weight=True)
+    assert cross_val_score(classifier, texts, y, params=weights, **options).tolist() == [0.5]
+    search = GridSearchCV(Pipeline([("model", classifier)]), {"model__seed": [2]}, refit=False, **options)
+    assert search.fit(texts, y, **weights).best_score_ == 0.5
+
+
 class Section(enum.IntEnum):
     SPORT = 1
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import inspect
 import os
 from collections.abc import Iterable, Iterator, Sequence
@@ -167,6 +168,15 @@ class TextClassifier:
             setattr(self, name, value)
         return self
 
+    def get_metadata_routing(self) -> Any:
+        """Tells scikit-learn's metadata routing that score accepts sample_weight, and whether to pass it."""
+        return copy.deepcopy(getattr(self, "_metadata_request", None)) or _score_request(self, sample_weight=None)
+
+    def set_score_request(self, *, sample_weight: bool | str | None) -> Self:
+        """Sets whether metadata routing passes sample_weight to score: True, False, an alias, or None to refuse it."""
+        self._metadata_request = _score_request(self, sample_weight)  # the attribute that sklearn.clone copies
+        return self
+
     def _set_model(
         self, content: bytes, form: _labels.Form, classes: list[Any], names: list[str], summary: str
     ) -> Self:
@@ -209,6 +219,14 @@ def _parameters(estimator: type) -> dict[str, Any]:
     """Returns the default of each parameter of a constructor."""
     parameters = inspect.signature(estimator).parameters.values()
     return {p.name: p.default for p in parameters if p.kind in (p.POSITIONAL_OR_KEYWORD, p.KEYWORD_ONLY)}
+
+
+def _score_request(estimator: object, sample_weight: bool | str | None) -> Any:
+    from sklearn.utils.metadata_routing import MetadataRequest
+
+    request = MetadataRequest(owner=type(estimator).__name__)
+    request.score.add_request(param="sample_weight", alias=sample_weight)
+    return request
 
 
 def _texts(X: Any) -> Iterator[object]:
