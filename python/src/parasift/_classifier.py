@@ -10,7 +10,7 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from . import _arrays, _batches, _columns, _labels, _records, _training
+from . import _arrays, _batches, _columns, _labels, _records, _saved_classes, _training
 from ._errors import not_fitted, warn
 from ._process import Process
 
@@ -136,19 +136,23 @@ class TextClassifier:
         return float(sum(weight for labels, guess, weight in rows if labels == set(guess)) / sum(weights))
 
     def save(self, path: str | os.PathLike[str]) -> None:
-        """Writes a .psm file for the command line, Java and load(). It stores labels as strings."""
+        """Writes a .psm file for the command line, Java and load(). Only load() restores the types of the labels."""
         fitted = self._require_fitted()
-        Path(path).expanduser().write_bytes(fitted.content)
+        classes = _saved_classes.Classes(fitted.form, fitted.classes, fitted.names)
+        Path(path).expanduser().write_bytes(_saved_classes.add(fitted.content, classes))
         pairs = zip(fitted.classes, fitted.names, strict=True)
         if renamed := [f"{label!r} as {name!r}" for label, name in pairs if name != str(label)]:
             warn(f"{path} stores {', '.join(renamed)}, because the command line would alter or reject these labels")
 
     @classmethod
     def load(cls, path: str | os.PathLike[str]) -> Self:
-        """Reads a .psm file. Its labels are strings, and a model for several labels per text predicts lists."""
+        """Reads a .psm file, with the classes that it had in save(). No code in the file is run.
+
+        A file from the command line, Java or version 0.4 has sorted strings as classes, and predicts lists
+        if it assigns several labels per text.
+        """
         model = _training.Model.read(path)
-        form: _labels.Form = "lists" if model.multi_label else "single"
-        return cls()._set_model(model.content, form, model.labels, model.labels, summary="")
+        return cls()._set_model(model.content, *_saved_classes.read(model), summary="")
 
     def close(self) -> None:
         """Ends the Java process. A later prediction starts a new one."""
@@ -250,8 +254,10 @@ def _indices_in(fitted: _Fitted, targets: _labels.Targets) -> list[set[int | Non
             raise ValueError(f"y has {len(targets.classes)} columns (expected {len(fitted.classes)}, one per class)")
         if set(targets.classes) != set(fitted.classes):  # columns without the names of the classes are in their order
             return [set(row) for row in targets.rows]
-    indices = {label: index for index, label in enumerate(fitted.classes)}
-    if not any(label in indices for label in targets.classes) and any(str(c) in indices for c in targets.classes):
+    # A class also answers to its name in the file, which is all that load returned in version 0.4.
+    indices = {label: index for labels in (fitted.names, fitted.classes) for index, label in enumerate(labels)}
+    strings = {label for label in fitted.classes if isinstance(label, str)}
+    if not any(label in indices for label in targets.classes) and any(str(c) in strings for c in targets.classes):
         raise ValueError(f"y has labels such as {targets.classes[0]!r}, but the classes of the model are strings")
     if fitted.form == "indicator" and targets.classes and not any(label in indices for label in targets.classes):
         raise ValueError(f"y has labels such as {targets.classes[0]!r} (expected a 0/1 matrix, as in fit)")
