@@ -38,6 +38,11 @@ pq.write_table(pa.table({
 }), "numbers.parquet", store_schema=False)
 duckdb.sql("copy (select 'Talks' as text, interval '14 months 2 days 3.5 seconds' as age) to 'interval.parquet'")
 
+scores = [{"sport": 1.0, "business": 0.0}, {"sport": 0.0, "business": 1.0}, {"sport": 0.0, "business": 0.0}, None]
+for name, kind in ("struct", None), ("map", pa.map_(pa.string(), pa.float32())):
+    pq.write_table(pa.table({"text": ["Goal", "Profit", "Rain", "Talks"], "label": pa.array(scores, kind)}),
+                   f"label-{name}.parquet", store_schema=False)
+
 book = openpyxl.Workbook()
 for row in ["Export"], [], ["id", "text", "day"], ["007", "Talks in Malmö.\nAdvert", datetime.date(2031, 3, 1)], [8]:
     book.active.append(row)

@@ -417,7 +417,9 @@ final class JsonFields {
         }
         add(root.path("metadata"), values);
         add(root.path("meta"), values);
-        add(inner, values);
+        if (otherText.size() > 1) {
+            add(inner, values);
+        }
         add(root, values);
         return values;
     }
@@ -434,12 +436,25 @@ final class JsonFields {
         }
         known.computeIfAbsent(among, names::find).forEach((field, index) -> {
             if (field != Field.TEXT) {
-                value(field, object.path(among.get(index))).ifPresent(value -> {
+                JsonNode found = object.path(among.get(index));
+                // An object, such as a description of the category, does not replace a label from the metadata.
+                boolean scores = field == Field.LABEL && !values.containsKey(field) && mayBeScores(found);
+                (scores ? Optional.of(found.toString()) : value(field, found)).ifPresent(value -> {
                     values.put(field, value);
                     otherNames.put(field, among.get(index));
                 });
             }
         });
+    }
+
+    /** Returns whether a value is an object, or a list of pairs as Parquet stores a map. The corpus reader parses both. */
+    private static boolean mayBeScores(JsonNode found) {
+        JsonNode pair = found.path(0);
+        return found.isObject()
+                || (pair.has("key") && pair.has("value"))
+                || (pair.size() == 2
+                        && pair.path(0).isTextual()
+                        && !pair.path(1).isTextual());
     }
 
     /** Returns a scalar, or the only element of an array. A list of labels stays JSON, which the corpus reader parses. */

@@ -71,7 +71,7 @@ final class LabelledRows {
         TEXTS,
         /** The labels of texts that are stored in other files. */
         LABELS_ONLY,
-        /** Texts whose label cells are kept as they are, because they may hold several labels or none. */
+        /** Texts whose label cells are not split, because they may hold several labels or none. */
         MULTI_LABEL
     }
 
@@ -192,18 +192,14 @@ final class LabelledRows {
 
     /** Adds a row, and returns false if it is skipped. */
     private boolean add(DataRecord record, String article, int paragraph, Example.Metadata metadata) {
-        String written = labelCell(record);
-        String label = MISSING.contains(written) && !options.naIsLabel() ? "" : written;
         String text = ParagraphSplitter.trim(record.text(Field.TEXT));
         Sure sure = sure(record);
         boolean elsewhere = kind == Kind.LABELS_ONLY && record.value(Field.TEXT).isEmpty();
         if (text.isEmpty() && !elsewhere) {
             return leaveOut(record, "a blank text", "text in column " + quote(columns.text()), "");
         }
+        String label = label(record, sure != Sure.NO);
         if (label.isEmpty() && sure != Sure.NO) {
-            String expected = "a label in column " + quote(columns.label());
-            String hint = written.isEmpty() ? "" : "--na-is-label treats values such as NA as labels";
-            leaveOut(record, "no label", expected, hint);
             if (!inArticles) {
                 return false;
             }
@@ -223,9 +219,63 @@ final class LabelledRows {
         return true;
     }
 
-    /** In multi-label data, a blank cell is an empty list of labels, and only an absent field or a null is missing. */
-    private String labelCell(DataRecord record) {
+    /** Returns a row's label, or an empty string if it has none, which is reported if one is {@code needed}. */
+    private String label(DataRecord record, boolean needed) {
         String cell = ParagraphSplitter.trim(record.text(Field.LABEL));
+        Optional<LabelScores> scores;
+        String label;
+        try {
+            scores = LabelScores.parse(cell, record.line());
+            label = scores.map(own -> labelOf(own, cell, record.line())).orElseGet(() -> labelCell(record, cell));
+        } catch (MalformedDataException e) {
+            if (needed) {
+                fail(e);
+            }
+            return "";
+        }
+        boolean missing = scores.isEmpty() && MISSING.contains(label) && !options.naIsLabel();
+        if (needed && (missing || label.isEmpty())) {
+            String expected = "a label in column " + quote(columns.label());
+            if (scores.filter(own -> !own.isUnknown()).isPresent()) {
+                String what = "a dictionary of scores in which no label applies";
+                leaveOut(
+                        record,
+                        options.strict() ? what + ", " + quote(cell) : what,
+                        expected,
+                        "--multi-label reads texts without labels");
+            } else {
+                leaveOut(
+                        record,
+                        "no label",
+                        expected,
+                        missing ? "--na-is-label treats values such as NA as labels" : "");
+            }
+        }
+        return missing ? "" : label;
+    }
+
+    /** Returns the label that applies, or an empty string. For multi-label data, returns all as a JSON list. */
+    private String labelOf(LabelScores scores, String cell, long line) {
+        boolean several = kind == Kind.MULTI_LABEL;
+        List<String> labels = several ? scores.positive() : scores.exclusive();
+        if (!several && labels.size() > 1) {
+            throw new MalformedDataException(
+                    line,
+                    "a dictionary of scores with several labels for one text, " + quote(cell),
+                    "one label; to allow several, train with --multi-label");
+        }
+        if (scores.isFractional()) {
+            String reading =
+                    several ? "the labels with at least " + LabelScores.THRESHOLD : "the label with the highest one";
+            notices.add("a dictionary of fractional scores, read as " + reading, file + ":" + line);
+        }
+        return several && !scores.isUnknown()
+                ? labels.stream().map(JsonObject::quote).toList().toString()
+                : String.join("", labels);
+    }
+
+    /** In multi-label data, a blank cell is an empty list of labels, and only an absent field or a null is missing. */
+    private String labelCell(DataRecord record, String cell) {
         if (kind != Kind.MULTI_LABEL) {
             return SeveralLabels.unwrap(cell);
         }

@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 import org.parasift.train.io.Notices;
 
 /**
- * Standalone texts with any number of labels each. A label cell is a list, such as {@code ["grain", "trade"]}, or labels
- * with a separator, such as {@code grain;trade}. A blank cell or an empty list means that no label applies. Immutable.
+ * Standalone texts with any number of labels each. A label cell is a list, such as {@code ["grain", "trade"]}, labels
+ * with a separator, such as {@code grain;trade}, or a dictionary of scores, such as {@code {"grain": 1, "oil": 0}}. A
+ * blank cell or an empty list means that no label applies. Immutable.
  */
 public final class MultiLabelCorpus {
     /** The default separator of the labels in a cell. */
@@ -151,7 +152,10 @@ public final class MultiLabelCorpus {
         return texts.file() + ":" + row.line();
     }
 
-    /** Returns the texts with their file name, hashes and notices. The label of each row is its cell as written. */
+    /**
+     * Returns the texts with their file name, hashes and notices. The label of each row is its cell as written, or the
+     * list of the labels that apply if that is a dictionary.
+     */
     public Corpus texts() {
         return texts;
     }

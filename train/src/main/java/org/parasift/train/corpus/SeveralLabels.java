@@ -33,7 +33,7 @@ final class SeveralLabels {
 
     private static final Set<String> EMPTY_LISTS = Set.of("()", "set()", "c()", "character(0)");
     private static final Set<String> NULLS = Set.of("None", "nan", "NaN", "null", "NULL");
-    private static final Pattern NESTED = Pattern.compile("\\[\\s*+[\\[{]");
+    private static final Pattern NESTED = Pattern.compile("\\[\\s*+(?:[\\[{]|\\(\\s*+['\"0-9])");
     private static final Pattern FLAG = Pattern.compile("(?i)[01](?:\\.0*+)?|true|false");
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String FAST_TEXT_PREFIX = "__label__";
@@ -41,9 +41,12 @@ final class SeveralLabels {
     /** Brackets around something that is neither quoted nor a number. */
     private static final Pattern BARE = Pattern.compile("(?s)[\\[{]\\s*+(?!u?'|\"|-?[0-9][0-9.]*+[\\s,\\]}]).*");
 
-    /** Lists as Python, NumPy, JSON, R, PostgreSQL and Label Studio write them. */
-    private static final Pattern LIST = Pattern.compile(
-            "\\{\\s*+\"choices\"\\s*+:\\s*+\\[(.*)]\\s*+}|\\[(.*)]|\\{(.*)}|c?\\((\\s*+['\"].*)\\)", Pattern.DOTALL);
+    private static final String CHOICES = "\\{\\s*+['\"]choices['\"]\\s*+:\\s*+\\[(.*)]\\s*+}";
+    private static final Pattern CHOICE_LIST = Pattern.compile(CHOICES, Pattern.DOTALL);
+
+    /** Lists as Label Studio, Python, NumPy, JSON, PostgreSQL and R write them. */
+    private static final Pattern LIST =
+            Pattern.compile(CHOICES + "|\\[(.*)]|\\{(.*)}|c?\\((\\s*+['\"].*)\\)", Pattern.DOTALL);
 
     private static final Pattern ELEMENT = Pattern.compile(QUOTED + "|(-?[0-9][0-9.]*+)(?=[\\s,]|$)|([^\\s,][^,]*+)");
     private static final Pattern FAST_TEXT = Pattern.compile("__label__\\S.*__label__\\S");
@@ -114,7 +117,7 @@ final class SeveralLabels {
         return labels.stream();
     }
 
-    /** Returns whether a cell is a list of objects or of lists, whose elements are not labels. */
+    /** Returns whether a cell is a list of objects, lists or tuples, whose elements are not labels. */
     static boolean isNested(String cell) {
         return NESTED.matcher(cell).lookingAt();
     }
@@ -135,6 +138,11 @@ final class SeveralLabels {
     /** Returns whether a cell is written as a list. */
     static boolean isList(String cell) {
         return listContents(cell).isPresent();
+    }
+
+    /** Returns whether a cell is Label Studio's object around a list of labels. */
+    static boolean isChoices(String cell) {
+        return CHOICE_LIST.matcher(cell).matches();
     }
 
     /** Returns the distinct elements of a list. One bare word in brackets, such as {@code [deleted]}, is not a list. */
