@@ -87,8 +87,12 @@ public final class OptionValues {
         public String convert(String value) {
             return Charsets.ofLabel(value)
                     .map(Charset::name)
-                    .orElseThrow(() -> new TypeConversionException("'" + value
-                            + "' is not a charset (expected a name such as utf-8, windows-1252 or shift_jis)"));
+                    .orElseThrow(
+                            () -> new TypeConversionException(
+                                    Charsets.whyUnavailable(value)
+                                            .orElse(
+                                                    "'" + value
+                                                            + "' is not a charset (expected a name such as utf-8, windows-1252 or shift_jis)")));
         }
     }
 

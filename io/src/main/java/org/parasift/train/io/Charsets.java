@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Resolves charset names as browsers do, following the <a
@@ -17,13 +18,28 @@ public final class Charsets {
     /** The most common charset of Western text that is not UTF-8. */
     public static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
-    private static final Map<String, Charset> BY_LABEL = load();
+    /** The charsets of the standard that no module of the JDK has. */
+    private static final Set<String> NOT_IN_JDK = Set.of("ISO-8859-10", "ISO-8859-14");
+
+    /** Java's name for each label, whether or not this runtime has the charset. */
+    private static final Map<String, String> NAMES = load();
 
     private Charsets() {}
 
     /** Returns the charset with this name in any case, or empty if it is unknown or unavailable. */
     public static Optional<Charset> ofLabel(String label) {
-        return Optional.ofNullable(BY_LABEL.get(label.strip().toLowerCase(Locale.ROOT)));
+        return name(label).filter(Charset::isSupported).map(Charset::forName);
+    }
+
+    /** Returns an error message if browsers know a charset that this runtime lacks, and otherwise empty. */
+    public static Optional<String> whyUnavailable(String label) {
+        String charset = "the charset " + MalformedDataException.quote(label.strip());
+        return name(label)
+                .filter(name -> !Charset.isSupported(name))
+                .map(name -> NOT_IN_JDK.contains(name)
+                        ? charset + ", which Java does not support (expected another; convert the text to UTF-8)"
+                        : charset + ", which this Java runtime lacks (expected one with the module jdk.charsets,"
+                                + " such as a full JDK)");
     }
 
     /**
@@ -36,13 +52,17 @@ public final class Charsets {
                 : ofLabel(label).map(set -> set.name().startsWith("UTF-16") ? StandardCharsets.UTF_8 : set);
     }
 
+    private static Optional<String> name(String label) {
+        return Optional.ofNullable(NAMES.get(label.strip().toLowerCase(Locale.ROOT)));
+    }
+
     /** Each line of the table: Java's name, then labels. */
-    private static Map<String, Charset> load() {
-        Map<String, Charset> byLabel = new HashMap<>();
+    private static Map<String, String> load() {
+        Map<String, String> byLabel = new HashMap<>();
         Resources.text(Charsets.class, "charsets.txt").lines().forEach(line -> {
             String[] names = line.split(" ", -1);
-            for (int i = 1; i < names.length && Charset.isSupported(names[0]); i++) {
-                byLabel.put(names[i], Charset.forName(names[0]));
+            for (int i = 1; i < names.length; i++) {
+                byLabel.put(names[i], names[0]);
             }
         });
         return Collections.unmodifiableMap(byLabel);

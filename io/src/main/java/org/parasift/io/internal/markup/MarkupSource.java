@@ -2,17 +2,22 @@ package org.parasift.io.internal.markup;
 
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.parasift.train.io.Charsets;
 import org.parasift.train.io.EncodedInput;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TextDecoder;
 
 /**
  * The decoded text of a page or XML file. The charset comes from the byte order mark, the user, the server or the page's own
  * declaration, in that order. The last two are ignored if the bytes are UTF-8, because scrapers convert pages without updating them.
  * The fallback is UTF-8, or windows-1252 if the bytes look like it.
+ *
+ * <p>Decoding throws {@link MalformedDataException} if the bytes need a charset that the runtime lacks.
  *
  * @param text the text without a byte order mark
  * @param replaced the number of malformed sequences replaced with U+FFFD
@@ -27,6 +32,8 @@ public record MarkupSource(String text, long replaced) {
             + "|\\A\\s*+<\\?xml\\b[^>]*?\\bencoding\\s*+=\\s*+[\"']([^\"']+)");
 
     private static final int SEARCHED = 1 << 20;
+    private static final byte ESCAPE = 0x1B;
+    private static final byte SHIFT_OUT = 0x0E;
 
     /**
      * The number of valid non-ASCII characters that outweigh one malformed sequence. Text in another charset has more malformed
@@ -36,11 +43,11 @@ public record MarkupSource(String text, long replaced) {
 
     /** Decodes bytes; {@code named} is the charset given by the user. */
     public static MarkupSource decode(byte[] bytes, Optional<Charset> named) {
-        return decode(bytes, named, Optional.empty());
+        return decode(bytes, named, "");
     }
 
-    /** Decodes bytes; {@code named} is the charset given by the user, and {@code served} that of an HTTP or MIME header. */
-    public static MarkupSource decode(byte[] bytes, Optional<Charset> named, Optional<Charset> served) {
+    /** Decodes bytes; {@code named} is the charset given by the user, and {@code served} the name in an HTTP or MIME header, if any. */
+    public static MarkupSource decode(byte[] bytes, Optional<Charset> named, String served) {
         int mark = 0;
         Optional<Charset> marked = Optional.empty();
         if (EncodedInput.begins(bytes, 0xEF, 0xBB, 0xBF)) {
@@ -53,7 +60,8 @@ public record MarkupSource(String text, long replaced) {
             marked = Optional.of(bytes[0] == '<' ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_16BE);
         }
         Charset set = marked.or(() -> named)
-                .or(() -> served.or(() -> declared(bytes))
+                .or(() -> resolve(served, Charsets::ofLabel, bytes)
+                        .or(() -> declared(bytes).flatMap(label -> resolve(label, Charsets::ofMeta, bytes)))
                         .filter(claimed -> claimed.equals(StandardCharsets.UTF_8) || !isUtf8(bytes)))
                 .orElse(StandardCharsets.UTF_8);
         if (set.equals(StandardCharsets.UTF_8)) {
@@ -65,6 +73,31 @@ public record MarkupSource(String text, long replaced) {
         return new MarkupSource(text, text.chars().filter(c -> c == '\uFFFD').count());
     }
 
+    /** Looks up a charset. One that the runtime lacks is not needed for bytes that are UTF-8 or plain ASCII. */
+    private static Optional<Charset> resolve(String label, Function<String, Optional<Charset>> lookup, byte[] bytes) {
+        Optional<String> unavailable = Charsets.whyUnavailable(label);
+        if (unavailable.isEmpty()) {
+            return lookup.apply(label);
+        }
+        if (isAscii(bytes, label.toLowerCase(Locale.ROOT).contains("2022"))) {
+            return Optional.of(StandardCharsets.US_ASCII);
+        }
+        if (isUtf8(bytes)) {
+            return Optional.of(StandardCharsets.UTF_8);
+        }
+        throw new MalformedDataException(0, unavailable.get());
+    }
+
+    /** ISO 2022 has only 7-bit bytes, and leaves ASCII with an escape or a shift. */
+    private static boolean isAscii(byte[] bytes, boolean iso2022) {
+        for (byte b : bytes) {
+            if (b < 0 || (iso2022 && (b == ESCAPE || b == SHIFT_OUT))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns whether there are non-ASCII characters and nearly all are valid UTF-8. A page may be cut off or have stray bytes. */
     private static boolean isUtf8(byte[] bytes) {
         TextDecoder decoder = new TextDecoder(false, true);
@@ -73,13 +106,12 @@ public record MarkupSource(String text, long replaced) {
         return valid > VALID_PER_MALFORMED * decoder.replaced();
     }
 
-    private static Optional<Charset> declared(byte[] bytes) {
+    private static Optional<String> declared(byte[] bytes) {
         String ascii = new String(bytes, 0, Math.min(SEARCHED, bytes.length), StandardCharsets.ISO_8859_1);
         return DECLARED.matcher(ascii)
                 .results()
                 .map(found -> found.group(1) == null ? found.group(2) : found.group(1))
                 .filter(Objects::nonNull)
-                .findFirst()
-                .flatMap(Charsets::ofMeta);
+                .findFirst();
     }
 }

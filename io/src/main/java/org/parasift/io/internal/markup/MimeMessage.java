@@ -10,8 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jsoup.nodes.Entities;
 
-/** The body of an MHTML page or email message: its inline parts in order, with HTML preferred among alternatives. */
-public record MimeMessage(boolean isPage, MarkupSource source) {
+/**
+ * The body of an MHTML page or email message: its inline parts in order, with HTML preferred among alternatives.
+ *
+ * @param error why a part cannot be decoded, in which case the source is empty; otherwise an empty string
+ */
+public record MimeMessage(boolean isPage, MarkupSource source, String error) {
     public static final Pattern END_OF_HEADER = Pattern.compile("\\r?\\n\\r?\\n");
 
     /** Matches a blank line, or the end of a line that is too long to have been wrapped. */
@@ -100,11 +104,16 @@ public record MimeMessage(boolean isPage, MarkupSource source) {
 
     private static MimeMessage join(List<MimePart> parts) {
         boolean page = parts.stream().anyMatch(MimePart::isHtml);
+        for (MimePart part : parts) {
+            if (!part.error.isEmpty()) {
+                return new MimeMessage(page, new MarkupSource("", 0), part.error);
+            }
+        }
         String text = parts.stream()
                 .map(part -> page ? asHtml(part) : part.source.text())
                 .collect(Collectors.joining(page ? "<br>" : "\n\n"));
         long replaced = parts.stream().mapToLong(part -> part.source.replaced()).sum();
-        return new MimeMessage(page, new MarkupSource(text, replaced));
+        return new MimeMessage(page, new MarkupSource(text, replaced), "");
     }
 
     private static String asHtml(MimePart part) {

@@ -21,7 +21,6 @@ import org.apache.james.mime4j.stream.MimeTokenStream;
 import org.apache.james.mime4j.stream.RawBody;
 import org.apache.james.mime4j.stream.RawField;
 import org.apache.james.mime4j.stream.RawFieldParser;
-import org.parasift.train.io.Charsets;
 import org.parasift.train.io.MalformedDataException;
 
 /** A MIME entity with its parts. Only plain text and HTML are decoded. */
@@ -36,6 +35,12 @@ final class MimePart {
 
     String type = "message/rfc822";
     MarkupSource source = new MarkupSource("", 0);
+
+    /**
+     * Why the text cannot be decoded, or an empty string. That matters only if the part is in a body, so the source then
+     * holds the undecoded bytes, which show whether it has text.
+     */
+    String error = "";
 
     /** Parses a message. A {@code named} charset overrides the declared ones. */
     static MimePart parse(byte[] bytes, Optional<Charset> named) {
@@ -97,10 +102,14 @@ final class MimePart {
         type = tokens.getBodyDescriptor().getMimeType();
         if (isText()) {
             // Mailers declare us-ascii by default; the content then decides.
-            Optional<Charset> declared = Optional.of(header("charset"))
-                    .filter(label -> !label.equalsIgnoreCase("us-ascii"))
-                    .flatMap(Charsets::ofLabel);
-            source = MarkupSource.decode(tokens.getDecodedInputStream().readAllBytes(), named, declared);
+            String declared = header("charset").equalsIgnoreCase("us-ascii") ? "" : header("charset");
+            byte[] bytes = tokens.getDecodedInputStream().readAllBytes();
+            try {
+                source = MarkupSource.decode(bytes, named, declared);
+            } catch (MalformedDataException e) {
+                error = String.valueOf(e.getMessage());
+                source = new MarkupSource(new String(bytes, StandardCharsets.ISO_8859_1), 0);
+            }
         }
         if (type.equals("text/plain") && header("format").equalsIgnoreCase("flowed")) {
             boolean deleteSpace = header("delsp").equalsIgnoreCase("yes");

@@ -3,7 +3,6 @@ package org.parasift.io.internal.read;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.parasift.io.document.Document;
@@ -71,8 +70,8 @@ public abstract class DocumentReader implements Closeable {
         return text(MarkupSource.decode(bytes, options.encoding()));
     }
 
-    /** Decodes the body of a response; {@code served} is the charset in its header. */
-    String response(byte[] bytes, Optional<Charset> served) {
+    /** Decodes the body of a response; {@code served} is the name of the charset in its header, if any. */
+    String response(byte[] bytes, String served) {
         return text(MarkupSource.decode(bytes, Optional.empty(), served));
     }
 

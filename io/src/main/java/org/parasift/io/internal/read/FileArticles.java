@@ -100,7 +100,9 @@ final class FileArticles extends DocumentReader {
         for (MimeMessage message : messages) {
             String id = id(documents.size(), documents.size() + 1);
             replaced += message.source().replaced();
-            if (message.isPage()) {
+            if (!message.error().isEmpty()) {
+                documents.add(new Document.Failed(id, InputFiles.shown(name) + ": " + message.error()));
+            } else if (message.isPage()) {
                 addPage(id, message.source().text());
             } else {
                 add(id, message.source().text(), origin(format));

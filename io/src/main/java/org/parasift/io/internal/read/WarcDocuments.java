@@ -3,7 +3,6 @@ package org.parasift.io.internal.read;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -17,6 +16,7 @@ import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.ReadOptions;
 import org.parasift.train.io.Charsets;
+import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.Notices;
 
 /**
@@ -136,7 +136,7 @@ final class WarcDocuments extends DocumentReader {
             };
         } catch (InvalidInputException e) {
             return Optional.of(new Document.Failed(id, String.valueOf(e.getMessage())));
-        } catch (IOException e) {
+        } catch (IOException | MalformedDataException e) {
             return Optional.of(failed(id, String.valueOf(e.getMessage())));
         }
     }
@@ -173,13 +173,15 @@ final class WarcDocuments extends DocumentReader {
             return Optional.empty();
         }
         Matcher label = CHARSET.matcher(type);
-        Optional<Charset> charset = label.find() ? Charsets.ofLabel(label.group(1)) : Optional.empty();
+        String charset = label.find() ? label.group(1) : "";
         String where = InputFiles.shown(name) + ": " + id;
         if (page) {
             return Optional.of(Document.ofPage(
                     id, response(content, charset), options.whole(), where, origin(Format.WARC), notices));
         }
-        String text = charset.isPresent() ? response(content, charset) : decode(content, where);
+        boolean known = Charsets.ofLabel(charset).isPresent()
+                || Charsets.whyUnavailable(charset).isPresent();
+        String text = known ? response(content, charset) : decode(content, where);
         return Optional.of(Document.of(id, text, options.whole(), where, origin(Format.WARC)));
     }
 }

@@ -51,7 +51,7 @@ class MarkupSourceTest {
     void aByteOrderMarkCountsMoreThanTheServerAndTheServerMoreThanThePage() {
         String page = "<meta charset=koi8-r><p>Göteborg</p>";
         Charset western = Charset.forName("windows-1252");
-        assertThat(MarkupSource.decode(page.getBytes(western), Optional.empty(), Optional.of(western))
+        assertThat(MarkupSource.decode(page.getBytes(western), Optional.empty(), western.name())
                         .text())
                 .isEqualTo(page);
         byte[] marked = ("\uFEFF" + page).getBytes(StandardCharsets.UTF_8);
@@ -63,8 +63,7 @@ class MarkupSourceTest {
         String page = "<p>两国外长举行会谈";
         byte[] bytes = page.getBytes(StandardCharsets.UTF_8);
         Charset chinese = Charset.forName("GBK");
-        assertThat(MarkupSource.decode(bytes, Optional.empty(), Optional.of(chinese))
-                        .text())
+        assertThat(MarkupSource.decode(bytes, Optional.empty(), chinese.name()).text())
                 .isEqualTo(page);
         assertThat(MarkupSource.decode(bytes, Optional.of(chinese)).text()).isEqualTo(new String(bytes, chinese));
     }
