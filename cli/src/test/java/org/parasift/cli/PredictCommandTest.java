@@ -65,9 +65,32 @@ class PredictCommandTest {
                 1,"the team scored
                 a late goal",x,sport,0\\.\\d{6}
                 2,the minister signed a treaty,"a,b",world,0\\.\\d{6}
-                3,,blank,\\w+,0\\.\\d{6}
+                3,,blank,,
                 """);
-        assertThat(run.err()).contains("standard input (id 3): a blank text");
+        assertThat(run.err()).contains("standard input (id 3): a blank text, so the label is empty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\"\"", "\" \\t\\n\"", "\"\u00A0\"", "null"})
+    void aBlankTextGetsNoLabelInAnyFormat(String text) {
+        String input = "{\"text\": " + text + "}\n{\"text\": \"a goal\"}\n";
+        Run labels = predict(input, "--from", "jsonl", "--to", "labels");
+        assertThat(labels.code()).as(labels.err()).isZero();
+        assertThat(labels.out()).isEqualTo("\nsport\n");
+        assertThat(predict(input, "--from", "jsonl", "--to", "tsv").out()).contains("\t\t\n");
+        assertThat(predict(input, "--from", "jsonl", "--to", "jsonl").out())
+                .containsOnlyOnce("\"status\": \"ok\", \"label\": null, \"probability\": null}");
+    }
+
+    /** The Python package and its pickles use these arguments, and need a class for every row. */
+    @Test
+    void withAllProbabilitiesABlankTextGetsThePrior() throws IOException {
+        Run run = predict("{\"text\": \"\"}\n", "--from=jsonl", "--to=jsonl", "--all-probabilities");
+        JsonNode result = new ObjectMapper().readTree(run.out()).path("parasift");
+        Verdict prior = ParagraphClassifier.load(model).classifyText("");
+        assertThat(result.path("label").asText()).isEqualTo(prior.label());
+        assertThat(result.at("/probabilities/world").asDouble()).isCloseTo(prior.probability("world"), within(1e-14));
+        assertThat(run.err()).contains("a blank text, so the prediction has no evidence");
     }
 
     @Test

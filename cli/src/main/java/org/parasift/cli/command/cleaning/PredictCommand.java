@@ -35,8 +35,9 @@ import picocli.CommandLine.Option;
         footer = """
 
                 Tables keep their columns and get parasift_label and parasift_probability. JSON keeps its fields and gets \
-                the field 'parasift'. A multi-label model lists a text's labels with the most probable first. A record \
-                that cannot be read keeps its place, with the label ERROR or the status error.
+                the field 'parasift'. A multi-label model lists a text's labels with the most probable first. A blank \
+                text gets no label, unless --all-probabilities asks for the model's prior. A record that cannot be \
+                read keeps its place, with the label ERROR or the status error.
 
                 Examples:
                   parasift predict texts.csv -m topics.psm -o predicted.csv
@@ -149,7 +150,8 @@ public final class PredictCommand extends BaseCommand {
     private void note(Document.Text text) {
         String file = InputFiles.shown(text.origin().file());
         if (text.article().paragraphs().isEmpty()) {
-            notices.add("a blank text, so the prediction has no evidence", file + " (id " + text.id() + ")");
+            String result = allProbabilities ? "the prediction has no evidence" : "the label is empty";
+            notices.add("a blank text, so " + result, file + " (id " + text.id() + ")");
         }
         boolean guessedText = input.from().isEmpty() && text.origin().format() == Format.TEXT;
         if (guessedText && text.article().text().contains("\n")) {
@@ -158,11 +160,13 @@ public final class PredictCommand extends BaseCommand {
     }
 
     /** Predicts on a worker thread. A table row is formatted later, in input order. */
-    private static Supplier<String> record(Document document, TextPredictor predictor, PredictedRows rows) {
+    private Supplier<String> record(Document document, TextPredictor predictor, PredictedRows rows) {
         if (!(document instanceof Document.Text text)) {
             return () -> rows.of((Document.Failed) document);
         }
-        PredictedRows.Result result = predictor.predict(text);
+        // With --all-probabilities a blank text gets the prior, because the Python package needs a class for every row.
+        boolean unlabelled = text.article().paragraphs().isEmpty() && !allProbabilities;
+        PredictedRows.Result result = unlabelled ? PredictedRows.Result.NONE : predictor.predict(text);
         if (rows.isTable()) {
             return () -> rows.of(text, result);
         }

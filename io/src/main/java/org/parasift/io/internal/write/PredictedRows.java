@@ -52,7 +52,10 @@ public final class PredictedRows {
      * @param labels the predicted labels, the most probable first
      * @param probability gives the probability of any label
      */
-    public record Result(List<String> labels, ToDoubleFunction<String> probability) {}
+    public record Result(List<String> labels, ToDoubleFunction<String> probability) {
+        /** No prediction. A single label and its probability are then empty, or null in JSON. */
+        public static final Result NONE = new Result(List.of(), label -> 0);
+    }
 
     private final Options options;
     private final List<String> columns = new ArrayList<>(List.of(LABEL, PROBABILITY));
@@ -161,6 +164,8 @@ public final class PredictedRows {
             ours.putJson(
                     "labels",
                     result.labels().stream().map(JsonObject::quote).toList().toString());
+        } else if (result.labels().isEmpty()) {
+            ours.putJson("label", "null").putJson("probability", "null");
         } else {
             String label = result.labels().get(0);
             ours.put("label", label)
