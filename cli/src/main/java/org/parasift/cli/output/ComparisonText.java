@@ -27,17 +27,18 @@ public final class ComparisonText {
                 + chance(comparison.mcNemar()) + " (assumes independent rows)\n\n";
     }
 
-    /** Omits the interval if there are too few units for the bootstrap. */
+    /** Omits the interval if there are too few units for the bootstrap, or if all its rounds agree. */
     private static List<String> row(String name, PairedComparison.Difference difference, PairedComparison.Units units) {
+        String interval = difference.interval().low() < difference.interval().high()
+                ? Figures.signed(difference.interval().low()) + " to "
+                        + Figures.signed(difference.interval().high())
+                : "no variation";
         return List.of(
                 name,
                 Figures.score(difference.a()),
                 Figures.score(difference.b()),
                 Figures.signed(difference.value()),
-                units.enough()
-                        ? Figures.signed(difference.interval().low()) + " to "
-                                + Figures.signed(difference.interval().high())
-                        : "too few " + units.name() + "s");
+                units.enough() ? interval : "too few " + units.name() + "s");
     }
 
     private static String chance(double p) {

@@ -55,7 +55,7 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
      * @param paragraphs the number of paragraphs compared
      * @param equal the number with matching labels
      * @param value kappa, or empty if only one label occurs
-     * @param interval the 95% bootstrap interval by article; unknown for fewer than five articles
+     * @param interval the 95% confidence interval by article; unknown for fewer than five articles
      */
     public record Kappa(int paragraphs, int equal, Optional<Double> value, Scores.Interval interval) {}
 
@@ -117,7 +117,8 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
         if (several && table.articles >= MIN_ARTICLES) {
             Bootstrap drawn = new Bootstrap(table.articles, ROUNDS, seed, weight ->
                     new double[] {answers.confusion(weight).kappa()});
-            interval = new Scores.Interval(drawn.low(0), drawn.high(0));
+            Scores.Interval exact = new ExactBounds(table, answers.confusion(answers.once())).kappa();
+            interval = ExactBounds.union(new Scores.Interval(drawn.low(0), drawn.high(0)), exact);
         }
         return new Kappa(
                 pairs.size(),

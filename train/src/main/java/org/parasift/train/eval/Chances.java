@@ -32,7 +32,7 @@ public final class Chances {
     /** The recall and precision when probabilities of at least {@code threshold} count as positive. */
     public record Point(double threshold, double recall, double precision) {}
 
-    /** The 95% bootstrap interval of precision at one recall. */
+    /** The 95% confidence interval of precision at one recall. */
     public record Band(double recall, double low, double high) {}
 
     /** A range of probabilities, with their mean and the fraction and number of positive rows. */
@@ -84,13 +84,15 @@ public final class Chances {
         return points;
     }
 
-    /** Returns the curve's 95% confidence band, bootstrapped by article. */
+    /** Returns the curve's 95% confidence band, bootstrapped by article. It has a width even if the ranking is perfect. */
     public List<Band> band(long seed) {
         int rounds = (int) Math.max(50, Math.min(ROUNDS, WORK / Math.max(1, pairs.size())));
         Bootstrap bootstrap = new Bootstrap(rows.articles, rounds, seed, this::precisionAt);
         List<Band> band = new ArrayList<>();
+        long articles = rows.articlesWithPositives();
         for (int g = 0; g <= GRID && rows.articles > 0; g++) {
-            band.add(new Band((double) g / GRID, bootstrap.low(g), bootstrap.high(g)));
+            double low = ExactBounds.ofArticles(bootstrap.low(g), articles).low();
+            band.add(new Band((double) g / GRID, low, bootstrap.high(g)));
         }
         return band;
     }

@@ -48,6 +48,11 @@ final class ConfusionMatrix {
         return support[label];
     }
 
+    /** Returns whether any row has or gets a label. */
+    boolean occurs(int label) {
+        return given[label] + support[label] > 0;
+    }
+
     double precision(int label) {
         return ratio(count(label, label), given[label]);
     }
@@ -74,7 +79,7 @@ final class ConfusionMatrix {
         double sum = 0;
         int occur = 0;
         for (int l = 0; l < labels; l++) {
-            if (given[l] + support[l] > 0) {
+            if (occurs(l)) {
                 sum += f1(l);
                 occur++;
             }
@@ -84,12 +89,17 @@ final class ConfusionMatrix {
 
     /** Returns Cohen's kappa, or 1 if only one label occurs. */
     double kappa() {
+        return kappa(accuracy());
+    }
+
+    /** Returns the kappa of another observed agreement, with the same totals per label. */
+    double kappa(double agreement) {
         double all = rows();
         double chance = 0;
         for (int l = 0; l < labels; l++) {
             chance += support[l] / all * (given[l] / all);
         }
-        return chance >= 1 ? 1 : (accuracy() - chance) / (1 - chance);
+        return chance >= 1 ? 1 : (agreement - chance) / (1 - chance);
     }
 
     /** Returns the fraction of rows without a label that are not predicted as it, or 1 if there are none. */

@@ -5,10 +5,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
+import org.parasift.train.eval.Scores.Interval;
 import org.parasift.train.internal.statistics.Bootstrap;
 
-/** Selects the metrics that get bootstrap intervals. The choice does not affect any interval's value. */
+/**
+ * Selects the metrics that get intervals. The choice does not affect any interval's value. An interval comes from the
+ * bootstrap, and is widened to exact binomial bounds near 0 and 1.
+ */
 public enum Intervals {
     /** No intervals. */
     NONE,
@@ -22,51 +28,73 @@ public enum Intervals {
     /** The minimum number of articles for a bootstrap interval. */
     private static final int MIN_ARTICLES = 5;
 
-    /** Computes one round's metric from the article weights and their confusion matrix. */
-    private interface Figure extends ToDoubleBiFunction<double[], ConfusionMatrix> {}
+    /**
+     * A metric.
+     *
+     * @param value computes it from the article weights and their confusion matrix
+     * @param exact gives the range that its interval must cover, from its observed value
+     */
+    private record Figure(ToDoubleBiFunction<double[], ConfusionMatrix> value, DoubleFunction<Interval> exact) {}
 
-    /** Returns the ends of each interval, by metric name. */
-    SortedMap<String, double[]> of(PredictionTable rows, WeightedMetrics weighted, long seed) {
-        TreeMap<String, double[]> intervals = new TreeMap<>();
+    /** Returns the interval of each metric, by name. */
+    SortedMap<String, Interval> of(PredictionTable rows, WeightedMetrics weighted, long seed) {
+        TreeMap<String, Interval> intervals = new TreeMap<>();
         if (this == NONE) {
             return intervals;
         }
-        Map<String, Figure> named = figures(rows, weighted);
+        double[] once = weighted.once();
+        ConfusionMatrix observed = weighted.confusion(once);
+        Map<String, Figure> named = figures(rows, weighted, observed);
         List<Figure> figures = List.copyOf(named.values());
         boolean fewCells = (long) rows.labels.size() * rows.labels.size() <= rows.rows;
         Bootstrap bootstrap = this == OF_COUNTS && rows.articles == rows.rows && fewCells
                 ? byCell(rows, figures, seed)
                 : new Bootstrap(
                         rows.articles, ROUNDS, seed, weight -> values(figures, weight, weighted.confusion(weight)));
-        for (String name : named.keySet()) {
+        named.forEach((name, figure) -> {
             int n = intervals.size();
-            boolean few = rows.articles < MIN_ARTICLES;
-            intervals.put(name, new double[] {few ? 0 : bootstrap.low(n), few ? 1 : bootstrap.high(n)});
-        }
+            Interval drawn = new Interval(bootstrap.low(n), bootstrap.high(n));
+            Interval exact = figure.exact.apply(figure.value.applyAsDouble(once, observed));
+            intervals.put(name, rows.articles < MIN_ARTICLES ? Interval.UNKNOWN : ExactBounds.union(drawn, exact));
+        });
         return intervals;
     }
 
-    private Map<String, Figure> figures(PredictionTable rows, WeightedMetrics weighted) {
+    private Map<String, Figure> figures(PredictionTable rows, WeightedMetrics weighted, ConfusionMatrix observed) {
+        ExactBounds exact = new ExactBounds(rows, observed);
         Map<String, Figure> figures = new TreeMap<>();
-        figures.put("accuracy", (weight, confusion) -> confusion.accuracy());
-        figures.put("macroF1", (weight, confusion) -> confusion.macroF1());
+        figures.put("accuracy", ofCounts(ConfusionMatrix::accuracy, exact.accuracy()));
+        figures.put("macroF1", ofCounts(ConfusionMatrix::macroF1, exact.macroF1()));
         for (int l = 0; l < rows.labels.size(); l++) {
             int label = l;
-            figures.put("f1 " + rows.labels.get(l), (weight, confusion) -> confusion.f1(label));
+            // A round that misses a rare label says nothing about its F1.
+            ToDoubleFunction<ConfusionMatrix> f1 = drawn -> (drawn.occurs(label) ? drawn : observed).f1(label);
+            figures.put("f1 " + rows.labels.get(l), ofCounts(f1, exact.f1(label)));
         }
         if (rows.spam >= 0) {
-            figures.put("kept", (weight, confusion) -> confusion.kept(rows.spam));
+            figures.put("kept", ofCounts(confusion -> confusion.kept(rows.spam), exact.kept()));
         }
         if (this == ALL) {
-            figures.put("averagePrecision", weighted::averagePrecision);
-            figures.put("ece", (weight, confusion) -> weighted.calibrationError(weight));
+            figures.put("averagePrecision", new Figure(weighted::averagePrecision, exact::ofRanking));
+            figures.put(
+                    "ece",
+                    new Figure(
+                            (weight, confusion) -> weighted.calibrationError(weight),
+                            error -> ExactBounds.ofArticles(error, rows.articles)));
             if (rows.spam >= 0) {
                 figures.put(
-                        "recallAtKept", (weight, confusion) -> weighted.keeping(WeightedMetrics.KEEP, weight, confusion)
-                                .recall());
+                        "recallAtKept",
+                        new Figure(
+                                (weight, confusion) -> weighted.keeping(WeightedMetrics.KEEP, weight, confusion)
+                                        .recall(),
+                                exact::ofRanking));
             }
         }
         return figures;
+    }
+
+    private static Figure ofCounts(ToDoubleFunction<ConfusionMatrix> value, Interval exact) {
+        return new Figure((weight, confusion) -> value.applyAsDouble(confusion), observed -> exact);
     }
 
     /** If every article has one row, draws are added directly to the confusion matrix. */
@@ -83,7 +111,7 @@ public enum Intervals {
 
     private static double[] values(List<Figure> figures, double[] weight, ConfusionMatrix confusion) {
         double[] values = new double[figures.size()];
-        Arrays.setAll(values, f -> figures.get(f).applyAsDouble(weight, confusion));
+        Arrays.setAll(values, f -> figures.get(f).value.applyAsDouble(weight, confusion));
         return values;
     }
 }

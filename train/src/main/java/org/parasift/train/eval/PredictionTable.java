@@ -4,6 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
 
 /** Predictions as arrays, from which scores, curves and thresholds are computed. */
@@ -62,6 +64,20 @@ final class PredictionTable {
         for (int l = 0; l < probability.length; l++) {
             probability[l][i] = prediction.probabilities().get(l);
         }
+    }
+
+    /** Returns the number of articles with spam if that is one of two labels, and otherwise of all articles. */
+    long articlesWithPositives() {
+        return articlesWith(row -> spam < 0 || truth[row] == spam);
+    }
+
+    /** Returns the number of articles with a row that passes a test. */
+    long articlesWith(IntPredicate test) {
+        return IntStream.range(0, rows)
+                .filter(test)
+                .map(row -> article[row])
+                .distinct()
+                .count();
     }
 
     private int index(String label) {

@@ -24,7 +24,7 @@ import java.util.TreeMap;
  * @param ece the expected calibration error over ten bins of equal width
  * @param kept the fraction of non-spam rows not predicted as spam; 1 without a {@code spam} label
  * @param recallAtKept the spam recall at 99.5% on-topic recall; 0 without a {@code spam} label
- * @param intervals 95% bootstrap intervals by article, under the keys {@code accuracy}, {@code macroF1}, {@code
+ * @param intervals 95% {@linkplain Intervals intervals} by article, under the keys {@code accuracy}, {@code macroF1}, {@code
  *     averagePrecision}, {@code ece}, {@code f1 LABEL}, {@code kept} and {@code recallAtKept}; unknown for fewer than
  *     five articles
  */
@@ -47,7 +47,7 @@ public record Scores(
     /** The recall and row count of one kind. */
     public record PerKind(double recall, long support) {}
 
-    /** A 95% percentile interval. */
+    /** A 95% confidence interval. */
     public record Interval(double low, double high) {
         /** The interval from 0 to 1, used when there is too little data. */
         public static final Interval UNKNOWN = new Interval(0, 1);
@@ -90,8 +90,6 @@ public record Scores(
                     labels.get(l),
                     new PerLabel(confusion.precision(l), confusion.recall(l), confusion.f1(l), confusion.support(l)));
         }
-        TreeMap<String, Interval> drawn = new TreeMap<>();
-        intervals.of(rows, figures, seed).forEach((name, ends) -> drawn.put(name, new Interval(ends[0], ends[1])));
         return new Scores(
                 labels,
                 confusion.accuracy(),
@@ -106,7 +104,7 @@ public record Scores(
                 rows.spam < 0
                         ? 0
                         : figures.keeping(WeightedMetrics.KEEP, once, confusion).recall(),
-                drawn);
+                intervals.of(rows, figures, seed));
     }
 
     /**

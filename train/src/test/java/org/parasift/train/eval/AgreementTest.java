@@ -44,6 +44,15 @@ class AgreementTest {
     }
 
     @Test
+    void perfectAgreementHasAnInterval() throws IOException {
+        String labels = "so".repeat(50);
+        Agreement agreement = Agreement.of(corpus("one.csv", labels), corpus("other.csv", labels), 1);
+        // The lower bound of 20 articles without a difference, at a chance agreement of 0.5.
+        assertThat(agreement.all().interval().low()).isCloseTo(2 * Math.pow(0.025, 1.0 / 20) - 1, within(1e-9));
+        assertThat(agreement.all().interval().high()).isEqualTo(1);
+    }
+
+    @Test
     void doubtIsCountedApart() throws IOException {
         Agreement agreement = Agreement.of(corpus("one.csv", "sssooOoooo"), corpus("other.csv", "sssooSoooo"), 1);
         assertThat(agreement.all().equal()).isEqualTo(9);

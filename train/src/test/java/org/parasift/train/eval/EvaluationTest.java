@@ -162,15 +162,18 @@ class EvaluationTest {
     }
 
     @Test
-    void withoutErrorNoDrawHasOne() {
+    void aPerfectResultGetsExactBinomialIntervals() {
         List<Prediction> predictions = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             predictions.add(prediction(i < 5 ? "spam" : "on-topic", "", i < 5 ? 1 : 0));
         }
         Scores scores = Scores.of(LABELS, predictions, 1);
-        assertThat(scores.intervals()).containsEntry("kept", new Scores.Interval(1, 1));
-        assertThat(scores.intervals()).containsEntry("recallAtKept", new Scores.Interval(1, 1));
-        assertThat(scores.intervals()).containsEntry("ece", new Scores.Interval(0, 0));
+        assertThat(scores.intervals())
+                .containsEntry("kept", new Scores.Interval(Binomial.lowerBound(15, 15, 0.975), 1));
+        assertThat(scores.intervals())
+                .containsEntry("recallAtKept", new Scores.Interval(Binomial.lowerBound(5, 5, 0.975), 1));
+        assertThat(scores.intervals())
+                .containsEntry("ece", new Scores.Interval(0, 1 - Binomial.lowerBound(20, 20, 0.975)));
     }
 
     @Test

@@ -10,14 +10,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Intervals of 95 % hold the true accuracy that often, if there are articles enough. */
+/** Intervals of 95 % hold the true accuracy about that often, or more often for few articles. */
 class IntervalsTest {
     private static final int TRIALS = 200;
 
     @Test
-    void ofFiftyArticlesTheyHoldAndOfFiveTheyAreTooNarrow() {
+    void theyHoldForFiftyArticlesAndForFive() {
         assertThat(held(50)).isBetween(0.91, 0.99);
-        assertThat(held(5)).isBetween(0.75, 0.92);
+        assertThat(held(5)).isGreaterThanOrEqualTo(0.95);
     }
 
     @ParameterizedTest
