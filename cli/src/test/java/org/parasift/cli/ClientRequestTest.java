@@ -46,6 +46,13 @@ class ClientRequestTest {
         assertThat(answer(PAGE, "{\"page\": true}")).contains("\"status\": \"error\"", "a page in Base64");
     }
 
+    @Test
+    void aPageInAnUnavailableCharsetFailsItsRecord() {
+        byte[] page = "<meta charset=iso-8859-10><p>Sámi".getBytes(StandardCharsets.ISO_8859_1);
+        assertThat(answer(Base64.getEncoder().encodeToString(page), "{\"page\": true}"))
+                .contains("\"status\": \"error\"", "iso-8859-10");
+    }
+
     private static String base64(Charset charset) {
         return Base64.getEncoder().encodeToString(PAGE.getBytes(charset));
     }

@@ -11,6 +11,7 @@ import org.parasift.io.internal.markup.MarkupSource;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.InputException;
 import org.parasift.train.io.JsonObject;
+import org.parasift.train.io.MalformedDataException;
 
 /**
  * What the Python package asks {@code clean} to do with one JSON record.
@@ -55,15 +56,21 @@ record ClientRequest(boolean classify, boolean details, boolean page, boolean ut
             return record;
         }
         byte[] bytes = pageBytes(record);
-        String html = utf8
-                ? new String(bytes, StandardCharsets.UTF_8)
-                : MarkupSource.decode(bytes, Optional.empty()).text();
+        String html = utf8 ? new String(bytes, StandardCharsets.UTF_8) : decode(bytes, record.id());
         ReadOptions options = input.readOptions();
         String id = record.id();
         Document parsed = Document.ofPage(id, html, options.whole() || options.wholeRecords(), id, record.origin());
         return parsed instanceof Document.Text text
                 ? text
                 : new Document.Text(id, ParagraphSplitter.split(id, ""), record.origin());
+    }
+
+    private static String decode(byte[] page, String id) {
+        try {
+            return MarkupSource.decode(page, Optional.empty()).text();
+        } catch (MalformedDataException e) {
+            throw InputException.in(id, e);
+        }
     }
 
     private static byte[] pageBytes(Document.Text record) {
