@@ -43,7 +43,7 @@ public record RecordOptions(
 
     /** Returns the message for a record above a limit in bytes. */
     public static String tooLarge(long largest) {
-        return "a record of more than " + largest
-                + " bytes (see --largest-record); by default, the limit is 1/32 of the heap, which PARASIFT_JAVA_OPTS=-Xmx8g sets, up to 256 MB";
+        return "a record of more than " + largest + " bytes (see --largest-record); the default limit grows with the"
+                + " heap, as in PARASIFT_JAVA_OPTS=-Xmx8g";
     }
 }
