@@ -10,6 +10,18 @@
   <artifactId>parasift-core</artifactId>
   <name>Parasift core</name>
   <description>Paragraph splitter and Unicode word tokenizer.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <comments>Everything except the data named below.</comments>
+    </license>
+    <license>
+      <name>Unicode-3.0</name>
+      <url>https://www.unicode.org/license.txt</url>
+      <comments>The character data in unicode-17.bin.</comments>
+    </license>
+  </licenses>
   <properties>
     <forkCount>2</forkCount>
   </properties>

@@ -10,6 +10,18 @@
   <artifactId>parasift-io</artifactId>
   <name>Parasift io</name>
   <description>Reads and writes articles: text, tables, JSON, HTML, XML and web archives.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <comments>Everything except the data named below.</comments>
+    </license>
+    <license>
+      <name>BSD-3-Clause</name>
+      <url>https://opensource.org/licenses/BSD-3-Clause</url>
+      <comments>The charset labels in charsets.txt, from the Encoding Standard.</comments>
+    </license>
+  </licenses>
   <properties>
     <forkCount>2</forkCount>
   </properties>

@@ -10,6 +10,18 @@
   <artifactId>parasift-vectors</artifactId>
   <name>Parasift vectors</name>
   <description>Pretrained multilingual subword vectors, for models whose recipe has the vectors family.</description>
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+      <comments>Everything except the data named below.</comments>
+    </license>
+    <license>
+      <name>CC-BY-SA-4.0</name>
+      <url>https://creativecommons.org/licenses/by-sa/4.0/</url>
+      <comments>The words that multilingual-2 adds (from wordfreq), and multilingual-2-passages.bin (from SIB-200).</comments>
+    </license>
+  </licenses>
   <build>
     <plugins>
       <plugin>
