@@ -65,6 +65,11 @@
     <!-- Only installed and released jars need an SBOM, and each one hashes all of the module's dependencies. -->
     <sbom.phase>install</sbom.phase>
 
+    <!-- Modules that build a shaded jar set the phase, to collect the notices of the libraries in it. -->
+    <notices.phase>none</notices.phase>
+    <notices.directory>${project.build.directory}/notices</notices.directory>
+    <notices.allowed>0BSD|Apache-2.0|BSD-2-Clause|BSD-3-Clause|MIT</notices.allowed>
+
     <jacoco.argLine/>
     <skipTests>false</skipTests>
     <excludedGroups>slow</excludedGroups>
@@ -381,6 +386,35 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+          <configuration>
+            <extraJars>
+              <extraJar>${notices.directory}/${project.build.finalName}-notices.jar</extraJar>
+            </extraJars>
+            <filters>
+              <filter>
+                <!-- These would overwrite each other. The notices jar has them in one folder per library. -->
+                <artifact>*:*</artifact>
+                <excludes>
+                  <exclude>LICENSE</exclude>
+                  <exclude>THIRD-PARTY</exclude>
+                  <exclude>META-INF/*LICENSE*</exclude>
+                  <exclude>META-INF/*/LICENSE</exclude>
+                  <exclude>META-INF/NOTICE*</exclude>
+                  <exclude>META-INF/DEPENDENCIES</exclude>
+                </excludes>
+              </filter>
+            </filters>
+            <transformers>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/LICENSE</resource>
+                <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
+              </transformer>
+              <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                <resource>META-INF/NOTICE</resource>
+                <file>${maven.multiModuleProjectDirectory}/NOTICE</file>
+              </transformer>
+            </transformers>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -465,9 +499,80 @@
           </systemPropertyVariables>
         </configuration>
       </plugin>
+      <!-- This plugin and the next fill the notices jar, so they must stay before the jar plugin. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <version>2.9.0</version>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>${notices.phase}</phase>
+            <goals>
+              <goal>add-third-party</goal>
+            </goals>
+            <configuration>
+              <includedScopes>compile,runtime</includedScopes>
+              <excludedGroups>org\.parasift</excludedGroups>
+              <fileTemplate>${maven.multiModuleProjectDirectory}/dist/src/main/licences/third-party.ftl</fileTemplate>
+              <licenseMergesUrl>${project.baseUri}../dist/src/main/licences/aliases.txt</licenseMergesUrl>
+              <overrideUrl>${project.baseUri}../dist/src/main/licences/overrides.properties</overrideUrl>
+              <includedLicenses>${notices.allowed}</includedLicenses>
+              <failOnMissing>true</failOnMissing>
+              <failOnBlacklist>true</failOnBlacklist>
+              <outputDirectory>${notices.directory}/files/META-INF/licences</outputDirectory>
+              <thirdPartyFilename>third-party.txt</thirdPartyFilename>
+              <addOutputDirectoryAsResourceDir>false</addOutputDirectoryAsResourceDir>
+              <force>true</force>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>${notices.phase}</phase>
+            <goals>
+              <goal>unpack-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeGroupIds>org.parasift</excludeGroupIds>
+              <includes>**/*LICENSE*,**/NOTICE*,THIRD-PARTY</includes>
+              <outputDirectory>${notices.directory}/files/META-INF/licences</outputDirectory>
+              <markersDirectory>${notices.directory}/markers</markersDirectory>
+              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+              <stripVersion>true</stripVersion>
+              <stripType>true</stripType>
+              <fileMappers>
+                <fileMapper implementation="org.codehaus.plexus.components.io.filemappers.FlattenFileMapper"/>
+              </fileMappers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>${notices.phase}</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classesDirectory>${notices.directory}/files</classesDirectory>
+              <outputDirectory>${notices.directory}</outputDirectory>
+              <classifier>notices</classifier>
+              <attach>false</attach>
+            </configuration>
+          </execution>
+        </executions>
         <configuration>
           <archive>
             <addMavenDescriptor>false</addMavenDescriptor>

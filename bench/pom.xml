@@ -14,6 +14,9 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <opennlp.version>2.5.6</opennlp.version>
+    <notices.phase>prepare-package</notices.phase>
+    <!-- Adds the licences of ICU4J and JMH. -->
+    <notices.allowed>0BSD|Apache-2.0|BSD-2-Clause|BSD-3-Clause|MIT|Unicode-3.0|GPL-2.0-only WITH Classpath-exception-2.0</notices.allowed>
   </properties>
   <dependencies>
     <dependency>
@@ -112,6 +115,24 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Runs cli's test of the licence notices on this module's jars. -->
+            <id>notices</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <testClassesDirectory>${maven.multiModuleProjectDirectory}/cli/target/test-classes</testClassesDirectory>
+              <test>NoticesIT</test>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
@@ -123,7 +144,7 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <shadedArtifactAttached>true</shadedArtifactAttached>
               <outputFile>${project.build.directory}/benchmarks.jar</outputFile>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
@@ -135,7 +156,7 @@
                   </excludes>
                 </filter>
               </filters>
-              <transformers>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.parasift.bench.Main</mainClass>

@@ -12,6 +12,7 @@
   <description>The parasift command-line tool.</description>
   <properties>
     <forkCount>2</forkCount>
+    <notices.phase>prepare-package</notices.phase>
   </properties>
   <dependencies>
     <dependency>
@@ -108,7 +109,7 @@
               <!-- One file to run: java -jar cli/target/parasift.jar. The artifact of this module stays the thin jar. -->
               <outputFile>${project.build.directory}/parasift.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
@@ -123,24 +124,8 @@
                   </excludes>
                 </filter>
               </filters>
-              <transformers>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/LICENSE</resource>
-                  <file>${maven.multiModuleProjectDirectory}/LICENSE</file>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
-                  <resource>META-INF/third-party.txt</resource>
-                  <file>${maven.multiModuleProjectDirectory}/dist/src/main/licences/third-party.txt</file>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-                  <resource>META-INF/THIRD_PARTY_LICENSES.txt</resource>
-                </transformer>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer">
-                  <addHeader>false</addHeader>
-                  <copyright>Parasift, with the libraries named in META-INF/THIRD_PARTY_LICENSES.txt</copyright>
-                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.parasift.cli.Main</mainClass>
                   <manifestEntries>

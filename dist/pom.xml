@@ -41,33 +41,11 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- The licences that libraries carry; src/main/licences has the others. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
-        <executions>
-          <execution>
-            <id>licences</id>
-            <phase>prepare-package</phase>
-            <goals>
-              <goal>unpack-dependencies</goal>
-            </goals>
-            <configuration>
-              <includeScope>runtime</includeScope>
-              <includeTypes>jar</includeTypes>
-              <includes>META-INF/LICENSE*,META-INF/NOTICE*,META-INF/*-LICENSE,META-INF/*/LICENSE,META-INF/THIRD_PARTY_LICENSES.txt</includes>
-              <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
-              <outputDirectory>${project.build.directory}/licences</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
           <execution>
-            <id>help</id>
+            <id>help-and-licences</id>
             <phase>prepare-package</phase>
             <goals>
               <goal>run</goal>
@@ -79,6 +57,11 @@
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg value="${project.build.directory}/help"/>
                 </java>
+                <delete dir="${project.build.directory}/licences"/>
+                <unzip src="${project.build.directory}/parasift-${project.version}.jar" dest="${project.build.directory}">
+                  <globmapper from="META-INF/licences/*" to="licences/*"/>
+                  <patternset includes="META-INF/licences/**"/>
+                </unzip>
               </target>
             </configuration>
           </execution>

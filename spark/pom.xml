@@ -15,6 +15,7 @@
     <scala.version>2.13.18</scala.version>
     <!-- Spark's own: its Scala module refuses others. -->
     <jackson.version>2.21.2</jackson.version>
+    <notices.phase>prepare-package</notices.phase>
   </properties>
   <dependencyManagement>
     <dependencies>
@@ -81,14 +82,47 @@
         <configuration>
           <argLine>${jacoco.argLine} ${test.jvm.args} @${project.basedir}/java.options</argLine>
         </configuration>
-      </plugin>
-      <plugin>
-        <!-- Where ./parasift spark finds Spark if there is no SPARK_HOME: target/spark.classpath. -->
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
         <executions>
           <execution>
+            <!-- Runs cli's test of the licence notices on this module's jars. -->
+            <id>notices</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <testClassesDirectory>${maven.multiModuleProjectDirectory}/cli/target/test-classes</testClassesDirectory>
+              <test>NoticesIT</test>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Both executions named notices must select the libraries that are shaded below. NoticesIT checks that they do. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <configuration>
+              <includedArtifacts>(?&lt;=:)(picocli|jsoup|commons-csv|dec|aircompressor|xz|apache-mime4j-core|aalto-xml|stax2-api)$</includedArtifacts>
+              <overrideUrl combine.self="override"/>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <configuration>
+              <includeArtifactIds>picocli,jsoup,commons-csv,dec,aircompressor,xz,apache-mime4j-core,aalto-xml,stax2-api</includeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Where ./parasift spark finds Spark if there is no SPARK_HOME: target/spark.classpath. -->
             <phase>package</phase>
             <goals>
               <goal>build-classpath</goal>
@@ -130,7 +164,7 @@
                   <include>org.codehaus.woodstox:stax2-api</include>
                 </includes>
               </artifactSet>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
@@ -143,9 +177,8 @@
                   </excludes>
                 </filter>
               </filters>
-              <transformers>
+              <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>org.parasift.spark.ClassifyCorpus</mainClass>
                   <manifestEntries>

@@ -29,11 +29,6 @@
       <fileMode>0644</fileMode>
     </fileSet>
     <fileSet>
-      <directory>src/main/licences</directory>
-      <outputDirectory>licences</outputDirectory>
-      <fileMode>0644</fileMode>
-    </fileSet>
-    <fileSet>
       <directory>${project.build.directory}/licences</directory>
       <outputDirectory>licences</outputDirectory>
       <fileMode>0644</fileMode>
@@ -61,6 +56,11 @@
     </file>
     <file>
       <source>../LICENSE</source>
+      <outputDirectory/>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
+      <source>../NOTICE</source>
       <outputDirectory/>
       <fileMode>0644</fileMode>
     </file>
