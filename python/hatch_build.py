@@ -10,7 +10,7 @@ from typing import Any
 
 from hatchling.metadata.plugin.interface import MetadataHookInterface
 
-LICENCE_ENTRY = re.compile(r"META-INF/.*(LICEN[CS]E|NOTICE|third-party)[^/]*")
+LICENCE_ENTRY = re.compile(r"META-INF/(LICENSE|NOTICE|licences/.*[^/])")
 
 
 class JarHook(MetadataHookInterface):
@@ -41,12 +41,13 @@ def build_jar(project: Path) -> Path:
 
 
 def extract_licences(jar: Path, folder: Path) -> list[Path]:
-    """Copies the licence texts of Parasift and of the libraries in the jar to a folder."""
+    """Copies the licence texts of Parasift and of the jar's libraries and data into an emptied folder."""
+    shutil.rmtree(folder, ignore_errors=True)
     folder.mkdir(exist_ok=True)
     files = []
     with zipfile.ZipFile(jar) as archive:
         for entry in filter(LICENCE_ENTRY.fullmatch, archive.namelist()):
-            file = folder / entry.removeprefix("META-INF/").replace("/", "-")
+            file = folder / entry.removeprefix("META-INF/").removeprefix("licences/").replace("/", "-")
             file.write_bytes(archive.read(entry))
             files.append(file)
     return files

@@ -1,9 +1,12 @@
 import os
 import pty
+import re
 import subprocess
 import sys
 import sysconfig
+import zipfile
 from importlib import metadata
+from pathlib import Path
 
 import pytest
 
@@ -64,11 +67,31 @@ def test_the_windows_launcher_passes_on_non_ascii_arguments(tmp_path, monkeypatc
     assert capfd.readouterr().out == TALKS
 
 
-def test_the_licence_texts_are_installed_outside_the_jar():
+def installed_notices():
     package = metadata.distribution("parasift")
-    names = package.metadata.get_all("License-File")
-    assert {"licences/LICENSE", "licences/NOTICE", "licences/third-party.txt", "licences/jsoup-LICENSE"} <= set(names)
-    assert package.read_text("licenses/licences/LICENSE") == (PROJECT / "LICENSE").read_text(encoding="utf-8")
+    return {name: package.read_text(f"licenses/{name}") for name in package.metadata.get_all("License-File")}
+
+
+def test_the_licence_texts_are_installed_outside_the_jar():
+    notices = installed_notices()
+    for name in "LICENSE", "NOTICE":
+        assert notices[f"licences/{name}"] == (PROJECT / name).read_text(encoding="utf-8")
+    assert "Apache Thrift" in notices["licences/third-party.txt"]
+    assert "QOS.ch" in notices["licences/slf4j-api-LICENSE.txt"]
+    assert "CC BY-SA 4.0" in notices["licences/parasift-vectors-NOTICE"]
+
+
+def test_every_notice_in_the_jar_is_installed():
+    with zipfile.ZipFile(Path(parasift.__file__).with_name("parasift.jar")) as jar:
+        names = [name for name in jar.namelist() if re.search(r"(LICENSE|NOTICE|third-party)[^/]*$", name)]
+        texts = [jar.read(name).decode().replace("\r\n", "\n") for name in names]
+    assert sorted(installed_notices().values()) == sorted(texts)
+
+
+def test_the_licence_expression_names_exactly_the_licences_in_the_notices():
+    expressions = re.findall(r"^Licence: (.+)", "\n".join(installed_notices().values()), re.MULTILINE)
+    declared = metadata.metadata("parasift")["License-Expression"]
+    assert set(declared.split(" AND ")) == set(" AND ".join(expressions).split(" AND "))
 
 
 def test_the_datatrove_extra_has_what_the_guide_needs():
