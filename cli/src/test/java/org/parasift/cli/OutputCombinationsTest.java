@@ -149,7 +149,8 @@ class OutputCombinationsTest {
 
     private void checkOutput(RandomCorpus corpus, Plan plan) throws IOException {
         Map<String, List<String>> lines = linesByKey(plan.output(), plan);
-        boolean hasBrokenRow = corpus.content().contains(RandomCorpus.BROKEN) && plan.output().contains("sv");
+        boolean hasBrokenRow =
+                corpus.content().contains(RandomCorpus.BROKEN) && plan.output().contains("sv");
         assertThat(lines.remove("")).as("row of the broken line").isEqualTo(hasBrokenRow ? List.of() : null);
         boolean skips = plan.flags().contains("--skip-off-topic");
         assertThat(lines.keySet()).as("output").hasSameElementsAs(keys(corpus, item -> !skips || !item.offTopic()));
