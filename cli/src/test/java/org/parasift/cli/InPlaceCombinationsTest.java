@@ -1,5 +1,6 @@
 package org.parasift.cli;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.parasift.cli.RandomCorpus.pick;
 
@@ -174,8 +175,8 @@ class InPlaceCombinationsTest {
         cleaned.remove("b-page.txt");
         assertThat(cleaned).containsOnlyKeys(originals.keySet());
         for (String name : folder.articles()) {
-            FolderState.File before = originals.get(name);
-            FolderState.File after = cleaned.get(name);
+            FolderState.File before = requireNonNull(originals.get(name));
+            FolderState.File after = requireNonNull(cleaned.get(name));
             assertThat(after.permissions()).as(name).isEqualTo(before.permissions());
             assertThat(after.link()).as(name).isEqualTo(before.link());
             if (!before.content().replace("\0", "").contains("striker")) {
@@ -210,7 +211,7 @@ class InPlaceCombinationsTest {
     /** Returns the command, with the folder's parent in place of {@code @}. The blank file is not an error. */
     private static String[] clean(RandomFolder folder, List<String> flags) {
         return Stream.concat(Stream.of("clean", "@/news", "--out-dir", "@/news", "--lenient"), flags.stream())
-                .map(word -> word.replace("@", folder.path().getParent().toString()))
+                .map(word -> word.replace("@", String.valueOf(folder.path().getParent())))
                 .toArray(String[]::new);
     }
 }

@@ -1,6 +1,7 @@
 package org.parasift.classify.internal.language;
 
 /** Counts the letters of a text by script. A letter that stands for a syllable or a word counts as three. Reusable. */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class Letters {
     private static final int DENSE_WEIGHT = 3;
 

@@ -4,6 +4,7 @@ package org.parasift.classify.internal.language;
  * Selects evenly spaced samples of about a sentence each, so that the work per text is bounded. The samples of a short
  * text cover all of it. Reusable.
  */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class Samples {
     /** The most samples of one text. */
     static final int MAX_COUNT = 12;

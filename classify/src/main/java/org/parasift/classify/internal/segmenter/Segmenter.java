@@ -16,6 +16,7 @@ import org.parasift.classify.internal.tree.Ensemble;
  * @param joins gives the log-odds that a line break lies inside a paragraph, from {@link JoinFeatures}
  * @param pieces gives the log-odds that a piece is boilerplate, from {@link PieceFeatures}
  */
+@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record Segmenter(GapModel gaps, Margins margins, Ensemble joins, Ensemble pieces, Thresholds thresholds) {
     /**
      * The scores of a gap from which lines are divided, as log-odds.

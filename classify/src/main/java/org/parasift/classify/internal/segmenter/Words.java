@@ -8,6 +8,7 @@ import org.parasift.features.text.Chars;
  * The words of a line, with their punctuation. A word ends at whitespace, and where two paragraphs may have been joined
  * without a space: {@code said.|The}, {@code Images|The}, {@code AFP|The}. Reusable, and owned by one thread.
  */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class Words {
     private static final String TERMINATORS = ".!?…。！？।॥؟۔։።။។";
     private static final String CLOSERS = "\"”’')]»」』";

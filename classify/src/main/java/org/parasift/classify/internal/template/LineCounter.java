@@ -18,6 +18,7 @@ import org.parasift.classify.internal.template.ArticleLines.Line;
  * Computes the {@link LineCounts} of a corpus. The lines are partitioned by key and aggregated one partition at a time, so
  * memory grows only by 28 bytes per article. {@link #add} is thread-safe.
  */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class LineCounter implements Closeable {
     private final LinePartitions partitions = new LinePartitions();
     private final Map<String, Integer> siteNumbers = new HashMap<>();

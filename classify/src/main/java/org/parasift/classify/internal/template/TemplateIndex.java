@@ -12,6 +12,7 @@ import org.parasift.classify.Template.Match;
 import org.parasift.features.LineMemory;
 
 /** Finds the template that decides a line. Immutable and thread-safe. */
+@SuppressWarnings("exports") // exported only for Parasift's other jars
 public final class TemplateIndex {
     private static final long EVERY_SITE = LineMemory.siteKey("");
     private static final Match[] STRICTEST_FIRST = Match.values();

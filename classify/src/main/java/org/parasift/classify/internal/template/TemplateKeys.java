@@ -14,6 +14,7 @@ import org.parasift.token.Tokens;
  * Hashes a line so that lines which {@linkplain Match match} get the same key. Stored templates hold only an example line, so
  * a change to these rules changes what they match. Owned by one thread.
  */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class TemplateKeys {
     /** The key of a line that cannot match in some way. */
     public static final long NONE = 0;

@@ -11,6 +11,7 @@ import org.parasift.classify.Template.Match;
  * Describes a line by its words alone. A linear model of these features tells a publisher's voice from a story's: "Our
  * reporters cover the war" from "The war began in 2022". Owned by one thread.
  */
+@SuppressWarnings("missing-explicit-ctor") // exported only for Parasift's other jars
 public final class Wording {
     private static final String WORD = "word:";
     private static final String PART = "part:";

@@ -17,6 +17,7 @@ import org.parasift.features.Idf;
  * @param threshold the probability below which an article is off-topic
  * @param review the probability below which an article is marked for review
  */
+@SuppressWarnings("exports") // exported only for Parasift's other jars
 public record TopicClassifier(
         LinearWeights weights, Idf idf, @Nullable SubwordModel subwords, double threshold, double review) {
     public TopicClassifier {
