@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -108,12 +109,26 @@ public final class OutputFolder implements AutoCloseable {
         return Files.exists(folder.resolve(name));
     }
 
+    /** Returns whether the file exists and has this content. */
+    public boolean has(String name, byte[] content) throws IOException {
+        Path file = folder.resolve(name);
+        return Files.isRegularFile(file)
+                && Files.size(file) == content.length
+                && Arrays.equals(Files.readAllBytes(file), content);
+    }
+
     public void write(String name, String text) throws IOException {
         write(name, text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Writes a file. One that already has this content only gets a new date, which saves a flush to disk. */
     public void write(String name, byte[] bytes) throws IOException {
-        AtomicFile.write(folder.resolve(name), out -> out.write(bytes));
+        Path file = folder.resolve(name);
+        if (!(Files.isReadable(file)
+                && has(name, bytes)
+                && file.toFile().setLastModified(System.currentTimeMillis()))) {
+            AtomicFile.write(file, out -> out.write(bytes));
+        }
     }
 
     /** Flushes the files whose names were {@linkplain #take taken} to disk. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,20 @@ class OutputFolderTest {
             assertThat(StandardCharsets.UTF_8.newEncoder().canEncode(shortened)).isTrue();
             assertThat(shortened.getBytes(StandardCharsets.UTF_8)).hasSizeLessThan(240);
         }
+    }
+
+    @Test
+    void aFileWithTheSameContentOnlyGetsANewDate() throws IOException {
+        Path file = Files.writeString(folder.resolve("a.txt"), "same");
+        Path link = Files.createLink(folder.resolve("link"), file);
+        Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+        try (OutputFolder out = OutputFolder.open(folder, ".txt")) {
+            out.write("a.txt", "same");
+            assertThat(Files.getLastModifiedTime(link).toMillis()).isPositive();
+            out.write("a.txt", "some");
+        }
+        assertThat(file).hasContent("some");
+        assertThat(link).hasContent("same");
     }
 
     @Test

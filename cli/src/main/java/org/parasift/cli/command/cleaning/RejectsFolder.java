@@ -4,7 +4,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -65,7 +64,7 @@ final class RejectsFolder implements Closeable {
         String name = name(text);
         int number = numbers.getOrDefault(name, 0) + 1;
         String file = NumberedNames.of(name, number);
-        if (!isAlreadyCopied(text) && folder.has(file) && hasContent(file, content(text)) && folder.take(file)) {
+        if (!isAlreadyCopied(text) && folder.has(file) && folder.has(file, content(text)) && folder.take(file)) {
             numbers.put(name, number);
             lastSource = text.origin().file();
         }
@@ -106,14 +105,7 @@ final class RejectsFolder implements Closeable {
     }
 
     private boolean isAvailable(String file, byte[] content, OverwriteGuard guard) throws IOException {
-        return guard.conflict(path.resolve(file)).isEmpty() && (!folder.has(file) || hasContent(file, content));
-    }
-
-    private boolean hasContent(String file, byte[] content) throws IOException {
-        Path existing = path.resolve(file);
-        return Files.isRegularFile(existing)
-                && Files.size(existing) == content.length
-                && Arrays.equals(Files.readAllBytes(existing), content);
+        return guard.conflict(path.resolve(file)).isEmpty() && (!folder.has(file) || folder.has(file, content));
     }
 
     @Override
