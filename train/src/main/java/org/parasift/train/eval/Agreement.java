@@ -117,8 +117,9 @@ public record Agreement(int articles, Kappa sure, Kappa all, List<Pair> differin
         if (several && table.articles >= MIN_ARTICLES) {
             Bootstrap drawn = new Bootstrap(table.articles, ROUNDS, seed, weight ->
                     new double[] {answers.confusion(weight).kappa()});
-            Scores.Interval exact = new ExactBounds(table, answers.confusion(answers.once())).kappa();
-            interval = ExactBounds.union(new Scores.Interval(drawn.low(0), drawn.high(0)), exact);
+            ExactBounds.Range exact = new ExactBounds(table, answers.confusion(answers.once())).kappa();
+            ExactBounds.Range range = exact.union(new ExactBounds.Range(drawn.low(0), drawn.high(0)));
+            interval = new Scores.Interval(range.low(), range.high());
         }
         return new Kappa(
                 pairs.size(),

@@ -3,7 +3,6 @@ package org.parasift.train.eval;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.parasift.train.eval.Scores.Interval;
 
 /**
  * The ranges that the 95% intervals of metrics must cover, from exact binomial (Clopper-Pearson) bounds. The bootstrap
@@ -28,39 +27,42 @@ final class ExactBounds {
     /** The bootstrap suffices if this many articles have a success, and this many a failure. */
     private static final int ENOUGH_ARTICLES = 10;
 
+    /** The values from {@code low} to {@code high}. */
+    record Range(double low, double high) {
+        /** Returns the smallest range that contains both. */
+        Range union(Range other) {
+            return new Range(Math.min(low, other.low), Math.max(high, other.high));
+        }
+    }
+
     private final PredictionTable rows;
     private final ConfusionMatrix confusion;
-    private final Interval[] f1;
+    private final Range[] f1;
 
     /** Takes the predictions and their confusion matrix. */
     ExactBounds(PredictionTable rows, ConfusionMatrix confusion) {
         this.rows = rows;
         this.confusion = confusion;
-        this.f1 = new Interval[rows.labels.size()];
+        this.f1 = new Range[rows.labels.size()];
         Arrays.setAll(f1, this::computeF1);
     }
 
     /** Returns the range of any score from 0 to 1 that rests on this many articles. */
-    static Interval ofArticles(double score, long articles) {
+    static Range ofArticles(double score, long articles) {
         double perfect = Binomial.lowerBound(articles, articles, ONE_SIDED);
-        return new Interval(Math.min(score, perfect), Math.max(score, 1 - perfect));
+        return new Range(Math.min(score, perfect), Math.max(score, 1 - perfect));
     }
 
-    /** Returns the smallest interval that contains both. */
-    static Interval union(Interval one, Interval other) {
-        return new Interval(Math.min(one.low(), other.low()), Math.max(one.high(), other.high()));
-    }
-
-    Interval accuracy() {
+    Range accuracy() {
         return proportion(row -> true, this::isCorrect);
     }
 
     /** Returns the range of on-topic recall. */
-    Interval kept() {
+    Range kept() {
         return proportion(row -> rows.truth[row] != rows.spam, this::isCorrect);
     }
 
-    Interval f1(int label) {
+    Range f1(int label) {
         return f1[label];
     }
 
@@ -68,7 +70,7 @@ final class ExactBounds {
      * Combines the labels' distances to their bounds as those of independent errors, with twice the variance, because
      * an error counts for two labels. The result is at most their mean.
      */
-    Interval macroF1() {
+    Range macroF1() {
         int[] labels = IntStream.range(0, f1.length).filter(confusion::occurs).toArray();
         double below = combine(Arrays.stream(labels)
                 .mapToDouble(l -> confusion.f1(l) - f1[l].low())
@@ -77,38 +79,37 @@ final class ExactBounds {
                 .mapToDouble(l -> f1[l].high() - confusion.f1(l))
                 .toArray());
         double score = confusion.macroF1();
-        return union(
-                new Interval(Math.max(0, score - below), Math.min(1, score + above)), ofArticles(score, rows.articles));
+        return new Range(Math.max(0, score - below), Math.min(1, score + above))
+                .union(ofArticles(score, rows.articles));
     }
 
     /** Converts the range of the observed agreement to Cohen's kappa, at the observed chance agreement. */
-    Interval kappa() {
-        Interval observed = accuracy();
-        return new Interval(Math.max(-1, confusion.kappa(observed.low())), confusion.kappa(observed.high()));
+    Range kappa() {
+        Range observed = accuracy();
+        return new Range(Math.max(-1, confusion.kappa(observed.low())), confusion.kappa(observed.high()));
     }
 
     /** Returns the range of a score of the ranking, which rests on the articles with spam if that is a label. */
-    Interval ofRanking(double score) {
+    Range ofRanking(double score) {
         return ofArticles(score, rows.articlesWithPositives());
     }
 
     /** F1 is 2J / (1 + J), where J is the proportion of correct rows among those that have or get the label. */
-    private Interval computeF1(int label) {
+    private Range computeF1(int label) {
         IntPredicate isTrial = row -> rows.truth[row] == label || rows.given[row] == label;
-        Interval jaccard = proportion(isTrial, this::isCorrect);
-        Interval range =
-                new Interval(2 * jaccard.low() / (1 + jaccard.low()), 2 * jaccard.high() / (1 + jaccard.high()));
+        Range jaccard = proportion(isTrial, this::isCorrect);
+        Range range = new Range(2 * jaccard.low() / (1 + jaccard.low()), 2 * jaccard.high() / (1 + jaccard.high()));
         // Unlike a single text, an article that fails can have false positives and false negatives at once.
         return rows.rows == rows.articles
                 ? range
-                : union(range, ofArticles(confusion.f1(label), rows.articlesWith(isTrial)));
+                : range.union(ofArticles(confusion.f1(label), rows.articlesWith(isTrial)));
     }
 
     private boolean isCorrect(int row) {
         return rows.truth[row] == rows.given[row];
     }
 
-    private Interval proportion(IntPredicate isTrial, IntPredicate isSuccess) {
+    private Range proportion(IntPredicate isTrial, IntPredicate isSuccess) {
         int[] trials = new int[rows.articles];
         int[] successes = new int[rows.articles];
         for (int row = 0; row < rows.rows; row++) {
@@ -119,11 +120,11 @@ final class ExactBounds {
         }
         double score = ConfusionMatrix.ratio(
                 Arrays.stream(successes).sum(), Arrays.stream(trials).sum());
-        Interval range = ofArticles(score, countArticles(article -> trials[article] > 0));
+        Range range = ofArticles(score, countArticles(article -> trials[article] > 0));
         long rarer = Math.min(
                 countArticles(article -> successes[article] > 0),
                 countArticles(article -> successes[article] < trials[article]));
-        return rarer == 0 || rarer >= ENOUGH_ARTICLES ? range : union(range, kornGraubard(score, successes, trials));
+        return rarer == 0 || rarer >= ENOUGH_ARTICLES ? range : range.union(kornGraubard(score, successes, trials));
     }
 
     private long countArticles(IntPredicate test) {
@@ -131,7 +132,7 @@ final class ExactBounds {
     }
 
     /** Takes a score that is neither 0 nor 1. The effective sample is rounded to a whole count of the rarer outcome. */
-    private static Interval kornGraubard(double score, int[] successes, int[] trials) {
+    private static Range kornGraubard(double score, int[] successes, int[] trials) {
         double size = Arrays.stream(trials).sum();
         double squares = 0;
         for (int article = 0; article < trials.length; article++) {
@@ -144,7 +145,7 @@ final class ExactBounds {
         long effective = Math.round(count / rate);
         double low = Binomial.lowerBound(count, effective, ONE_SIDED);
         double high = Binomial.upperBound(count, effective, ONE_SIDED);
-        return score <= 0.5 ? new Interval(low, high) : new Interval(1 - high, 1 - low);
+        return score <= 0.5 ? new Range(low, high) : new Range(1 - high, 1 - low);
     }
 
     private static double combine(double[] distances) {

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.function.DoubleFunction;
 import java.util.function.ToDoubleBiFunction;
 import java.util.function.ToDoubleFunction;
-import org.parasift.train.eval.Scores.Interval;
+import org.parasift.train.eval.ExactBounds.Range;
 import org.parasift.train.internal.statistics.Bootstrap;
 
 /**
@@ -34,11 +34,11 @@ public enum Intervals {
      * @param value computes it from the article weights and their confusion matrix
      * @param exact gives the range that its interval must cover, from its observed value
      */
-    private record Figure(ToDoubleBiFunction<double[], ConfusionMatrix> value, DoubleFunction<Interval> exact) {}
+    private record Figure(ToDoubleBiFunction<double[], ConfusionMatrix> value, DoubleFunction<Range> exact) {}
 
     /** Returns the interval of each metric, by name. */
-    SortedMap<String, Interval> of(PredictionTable rows, WeightedMetrics weighted, long seed) {
-        TreeMap<String, Interval> intervals = new TreeMap<>();
+    SortedMap<String, Range> of(PredictionTable rows, WeightedMetrics weighted, long seed) {
+        TreeMap<String, Range> intervals = new TreeMap<>();
         if (this == NONE) {
             return intervals;
         }
@@ -53,9 +53,9 @@ public enum Intervals {
                         rows.articles, ROUNDS, seed, weight -> values(figures, weight, weighted.confusion(weight)));
         named.forEach((name, figure) -> {
             int n = intervals.size();
-            Interval drawn = new Interval(bootstrap.low(n), bootstrap.high(n));
-            Interval exact = figure.exact.apply(figure.value.applyAsDouble(once, observed));
-            intervals.put(name, rows.articles < MIN_ARTICLES ? Interval.UNKNOWN : ExactBounds.union(drawn, exact));
+            Range drawn = new Range(bootstrap.low(n), bootstrap.high(n));
+            Range exact = figure.exact.apply(figure.value.applyAsDouble(once, observed));
+            intervals.put(name, rows.articles < MIN_ARTICLES ? new Range(0, 1) : drawn.union(exact));
         });
         return intervals;
     }
@@ -93,7 +93,7 @@ public enum Intervals {
         return figures;
     }
 
-    private static Figure ofCounts(ToDoubleFunction<ConfusionMatrix> value, Interval exact) {
+    private static Figure ofCounts(ToDoubleFunction<ConfusionMatrix> value, Range exact) {
         return new Figure((weight, confusion) -> value.applyAsDouble(confusion), observed -> exact);
     }
 

@@ -90,6 +90,10 @@ public record Scores(
                     labels.get(l),
                     new PerLabel(confusion.precision(l), confusion.recall(l), confusion.f1(l), confusion.support(l)));
         }
+        TreeMap<String, Interval> ranges = new TreeMap<>();
+        intervals
+                .of(rows, figures, seed)
+                .forEach((name, range) -> ranges.put(name, new Interval(range.low(), range.high())));
         return new Scores(
                 labels,
                 confusion.accuracy(),
@@ -104,7 +108,7 @@ public record Scores(
                 rows.spam < 0
                         ? 0
                         : figures.keeping(WeightedMetrics.KEEP, once, confusion).recall(),
-                intervals.of(rows, figures, seed));
+                ranges);
     }
 
     /**
