@@ -65,8 +65,8 @@ record LabelScores(Map<String, Double> scores) {
         Optional<Double> number() {
             String word = value.toLowerCase(Locale.ROOT);
             return switch (word) {
-                case "true", "np.true_" -> Optional.of(1.0);
-                case "false", "np.false_" -> Optional.of(0.0);
+                case "true", "yes", "np.true_" -> Optional.of(1.0);
+                case "false", "no", "np.false_" -> Optional.of(0.0);
                 case "null", "none", "nan" -> Optional.of(Double.NaN);
                 default -> NUMBER.matcher(word).matches() ? Optional.of(Double.valueOf(word)) : Optional.empty();
             };
@@ -152,7 +152,7 @@ record LabelScores(Map<String, Double> scores) {
                 && (!entries.stream().allMatch(Entry::hasScore)
                         || entries.stream().map(Entry::key).distinct().count() < entries.size()
                         || (entries.size() == 1 && cell.indexOf(':') >= 0));
-        return areNumbers(entries) && !list ? entries : List.of();
+        return list ? List.of() : entries;
     }
 
     private static boolean areNumbers(List<Entry> entries) {

@@ -67,6 +67,7 @@ class LabelScoresTest {
             {'cats': {}}                   ==> ``
             {'a': 0.5, 'b': 0.49, 'c': 1}  ==> a|c
             {'0': 1, '1': 1, '2': 0}       ==> 0|1
+            {a: yes, b: no}                ==> a
             {a,b}                          ==> a|b
             {"a: 1","b: 0"}                ==> a: 1|b: 0
             {level:1}                      ==> level:1
@@ -167,6 +168,7 @@ class LabelScoresTest {
     @CsvSource(delimiterString = "==>", quoteCharacter = '`', textBlock = """
             {'a': 3, 'b': 0}               ==> the value '3' for 'a'
             {'a': 1, 'b': -1}              ==> the value '-1' for 'b'
+            {a: high, b: low}              ==> the value 'high' for 'a'
             {0: 3, 1: 5}                   ==> the value '3' for '0'
             {"label": "a", "score": 0.9}   ==> the value 'a' for 'label'
             {"a": {"score": 1}}            ==> a nested or malformed value
