@@ -80,7 +80,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         List<FileStatus> wanted = new ArrayList<>();
         for (FileStatus match : Objects.requireNonNullElse(system.globStatus(pattern), new FileStatus[0])) {
             if (isIgnored(match.getPath().getName(), match.isDirectory())) {
-                FolderFiles.reportIgnored(name(match.getPath()), notices);
+                reportIgnored(match.getPath(), notices);
             } else {
                 wanted.add(match);
             }
@@ -99,7 +99,7 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
             FileStatus status = entries.next();
             String name = name(status.getPath());
             if (isIgnored(name.substring(input.length()).split("/", -1), status.isDirectory())) {
-                FolderFiles.reportIgnored(name, notices);
+                reportIgnored(status.getPath(), notices);
             } else if (status.isDirectory()) {
                 addFolder(system, status.getPath(), input, notices, found);
             } else if (Documents.mayHoldRecords(status.getPath().getName())) {
@@ -119,6 +119,13 @@ record CorpusFile(String name, String folder, long length, long changed) impleme
         return RemoteIterators.mappingRemoteIterator(
                 RemoteIterators.remoteIteratorFromIterator(names),
                 name -> system.getFileStatus(new Path(folder, new Path(null, null, name))));
+    }
+
+    /** Does not report the marker of a finished job, which is part of every Spark data set and holds no records. */
+    private static void reportIgnored(Path entry, Notices notices) {
+        if (!entry.getName().equals("_SUCCESS")) {
+            FolderFiles.reportIgnored(name(entry), notices);
+        }
     }
 
     /** Checks each name of a path below the input folder. */

@@ -310,7 +310,7 @@ class ClassifyCorpusTest {
                 .endsWith(" u1");
         assertThat(reasons.get("number")).startsWith("error ").contains(":2: ");
         assertThat(reasons.get("half")).contains("half of a surrogate pair at char 7");
-        assertThat(reasons.get("bad:4")).contains("a record of more than 2048 bytes");
+        assertThat(reasons.get("large")).contains("a record of more than 2048 bytes");
         assertThat(Local.spark(file, folder.resolve("strict"), "--strict").code())
                 .isEqualTo(1);
     }
