@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -75,6 +76,18 @@ class AtomicFileTest {
         Files.setAttribute(file, "unix:gid", 8765);
         AtomicFile.write(file, "after");
         assertThat(Files.readAttributes(file, "unix:uid,gid")).isEqualTo(Map.of("uid", 4321, "gid", 8765));
+    }
+
+    /** Access control lists are stored in the same way, but Java cannot set them. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFileKeepsItsExtendedAttributes() throws IOException {
+        assumeTrue(Files.getFileStore(folder).supportsFileAttributeView("user"), "needs extended attributes");
+        Path file = Files.writeString(folder.resolve("file"), "a longer text");
+        Files.setAttribute(file, "user:origin", new byte[] {7});
+        AtomicFile.write(file, "after");
+        assertThat(file).hasContent("after");
+        assertThat(Files.getAttribute(file, "user:origin")).isEqualTo(new byte[] {7});
     }
 
     @Test

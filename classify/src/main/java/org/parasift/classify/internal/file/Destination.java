@@ -58,9 +58,8 @@ public final class Destination {
         if (isOwnDescriptor(name, "2")) {
             return unclosable(FileDescriptor.err);
         }
-        // Java cannot write to other descriptors by number. Linux opens their files anew, even those that were open
-        // only for
-        // reading, such as the JVM's own. The permissions of the link show how the descriptor was opened.
+        // Java cannot write to other descriptors by number. Linux opens their files anew, even the JVM's
+        // own, which are open only for reading. The permissions of the link show how each was opened.
         Path target = linked(name);
         if (Files.isSymbolicLink(target)
                 && !Files.getPosixFilePermissions(target, LinkOption.NOFOLLOW_LINKS)

@@ -8,10 +8,10 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -20,12 +20,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Sets POSIX owners and permissions. File systems without them keep their defaults. */
+/** Keeps POSIX owners, permissions and access control lists. File systems without them keep their defaults. */
 public final class FileAccess {
     private static final Set<PosixFilePermission> PRIVATE_FILE = PosixFilePermissions.fromString("rw-------");
     private static final Set<PosixFilePermission> PRIVATE_FOLDER = PosixFilePermissions.fromString("rwx------");
     private static final Map<PosixFilePermission, PosixFilePermission> GROUP_TO_OTHERS =
             Map.of(GROUP_READ, OTHERS_READ, GROUP_WRITE, OTHERS_WRITE, GROUP_EXECUTE, OTHERS_EXECUTE);
+
+    /** The size up to which a file is copied for the sake of its attributes. */
+    private static final long LARGEST_COPY = 64 << 20;
 
     private FileAccess() {}
 
@@ -38,17 +41,26 @@ public final class FileAccess {
         }
     }
 
-    /** Creates a file that only its owner can read, or restricts an existing one where that is allowed. */
-    static void createPrivateFile(Path file) throws IOException {
+    /**
+     * Creates an empty file that is to replace an original, and that only its owner can read until {@link #copy} is called. If the
+     * file exists, it is only restricted, where that is allowed.
+     */
+    public static void createReplacement(Path original, Path file) throws IOException {
         if (!isPosix(file)) {
             return;
         }
-        try {
-            Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
-        } catch (FileAlreadyExistsException e) {
-            if (Files.isRegularFile(file)) {
-                attempt(() -> Files.setPosixFilePermissions(file, PRIVATE_FILE));
-            }
+        // Java cannot read an access control list, but copies it with a file. Without the list, the owning group
+        // would get the permissions of every user that the list names.
+        boolean copied = Files.size(original) <= LARGEST_COPY
+                && attempt(() -> Files.copy(original, file, StandardCopyOption.COPY_ATTRIBUTES));
+        if (!copied) {
+            attempt(() -> Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE)));
+        }
+        if (Files.isRegularFile(file)) {
+            attempt(() -> Files.setPosixFilePermissions(file, PRIVATE_FILE));
+        }
+        if (copied) {
+            Files.write(file, new byte[0]);
         }
     }
 

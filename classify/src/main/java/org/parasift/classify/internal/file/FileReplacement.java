@@ -23,8 +23,8 @@ public final class FileReplacement {
         if (Files.isSymbolicLink(partial)) {
             throw new IOException(partial + " is a symbolic link (expected no file of this name)");
         }
-        if (Files.exists(target)) {
-            FileAccess.createPrivateFile(partial);
+        if (Files.isRegularFile(target)) {
+            FileAccess.createReplacement(target, partial);
         }
         return partial;
     }
