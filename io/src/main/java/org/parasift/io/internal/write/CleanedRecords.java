@@ -83,7 +83,7 @@ public final class CleanedRecords {
             out.append(table.inOrder(row, table.line(row, null, null, failure.id())));
         }
         if (failure.rows().isEmpty()) {
-            out.append(table.placeholder(failure));
+            out.append(table.failed(failure.id(), FailedFields.cells(failure)));
         }
         return new Entry(
                 out.toString(),
@@ -117,7 +117,10 @@ public final class CleanedRecords {
     public Entry end(Optional<TableRow.Header> header, String trailing) {
         String text = table == null
                 ? ""
-                : header.map(names -> table.begin(names, false)).orElse("") + table.flush();
+                : header.or(table::headerOfPlaceholders)
+                                .map(names -> table.begin(names, false))
+                                .orElse("")
+                        + table.flush();
         String log = text.isEmpty()
                 ? RemovedRecord.blank(trailing)
                 : new JsonWriter().put("before", trailing).put("written", text.length()) + "\n";

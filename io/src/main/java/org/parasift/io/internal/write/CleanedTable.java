@@ -2,12 +2,14 @@ package org.parasift.io.internal.write;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
@@ -20,6 +22,8 @@ import org.parasift.io.document.Document;
 import org.parasift.io.document.Format;
 import org.parasift.io.document.InvalidInputException;
 import org.parasift.io.document.OutputFormat;
+import org.parasift.train.io.Field;
+import org.parasift.train.io.FieldNames;
 import org.parasift.train.io.MalformedDataException;
 import org.parasift.train.io.TableRow;
 
@@ -182,11 +186,31 @@ final class CleanedTable {
         return format(cells(row, where), results);
     }
 
-    /** Formats a record that could not be cleaned and is not a row. Its id is written if the table has such a column. */
-    String placeholder(Document.Failed failure) {
-        Map<String, String> fields = FailedFields.cells(failure);
-        fields.putIfAbsent("id", failure.id());
-        return placeholder(fields, ERROR);
+    /** Formats a record that could not be cleaned and is not a row. Its id is written if the table has a column for it. */
+    String failed(String id, Map<String, String> fields) {
+        if (header == null) {
+            earlyPlaceholders.add(() -> failed(id, fields));
+            return "";
+        }
+        Map<String, String> cells = new HashMap<>(fields);
+        idColumn().ifPresent(key -> cells.putIfAbsent(key, id));
+        return placeholder(cells, ERROR);
+    }
+
+    private Optional<String> idColumn() {
+        try {
+            Map<Field, Integer> found = new FieldNames(Map.of(Field.ID, Field.ID.usual())).find(keys);
+            return Optional.ofNullable(found.get(Field.ID)).map(keys::get);
+        } catch (MalformedDataException e) {
+            return Optional.empty(); // several columns match, and the error message already has the id
+        }
+    }
+
+    /** Returns a header for placeholders that no row has followed, or empty if none are waiting. */
+    Optional<TableRow.Header> headerOfPlaceholders() {
+        return header == null && !earlyPlaceholders.isEmpty()
+                ? Optional.of(new TableRow.Header(List.of("id", "text"), 1, ',', "\n", ""))
+                : Optional.empty();
     }
 
     /**

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.zip.CRC32C;
 import org.parasift.classify.RemovedSpan;
 import org.parasift.classify.Verdict;
 import org.parasift.io.document.Document;
@@ -31,7 +32,9 @@ import org.parasift.train.io.TableRow;
  *
  * <p>For table output, {@code written} is the length of the record's output. {@code cell} and {@code separator} locate the
  * text in it, and {@code results} the added columns; a row that cannot be rebuilt that way has {@code source}. {@code earlier} and {@code earlierAt} hold a
- * replaced {@code parasift} field.
+ * replaced {@code parasift} field. {@code incomplete} marks a {@code source} that lacks an oversized row.
+ *
+ * <p>For a file that is cleaned in place, {@code crc32c} has the checksums of the cleaned file and of the original.
  */
 public final class RemovedRecord {
     private RemovedRecord() {}
@@ -81,10 +84,28 @@ public final class RemovedRecord {
     /** Adds the original bytes to a log line, in place of any that it has. */
     static String withSource(String line, byte[] original) {
         String others = line.replaceFirst(", ?\"source\": ?\"[^\"]*\"", "");
-        String source = new JsonWriter()
-                .put("source", Base64.getEncoder().encodeToString(original))
-                .toString();
-        return others.substring(0, others.lastIndexOf('}')) + ", " + source.substring(1) + "\n";
+        return with(others, new JsonWriter().put("source", Base64.getEncoder().encodeToString(original)));
+    }
+
+    /** Adds the checksums of a cleaned file and its original to a log line. */
+    static String withChecksums(String line, byte[] cleaned, byte[] original) {
+        return with(
+                line,
+                new JsonWriter()
+                        .putJson(
+                                "crc32c",
+                                List.of(checksum(cleaned), checksum(original)).toString()));
+    }
+
+    static long checksum(byte[] content) {
+        CRC32C sum = new CRC32C();
+        sum.update(content);
+        return sum.getValue();
+    }
+
+    private static String with(String line, JsonWriter fields) {
+        return line.substring(0, line.lastIndexOf('}')) + ", "
+                + fields.toString().substring(1) + "\n";
     }
 
     /** Returns the fields that all output formats share. */
@@ -169,6 +190,10 @@ public final class RemovedRecord {
         byte[] rows = source(withRows ? record.rows() : List.of());
         String source = rows.length == 0 ? record.source() : Base64.getEncoder().encodeToString(rows);
         putUnless("", line, "source", source);
+        if (rows.length > 0
+                && record.rows().stream().anyMatch(row -> row.source().isEmpty())) {
+            line.putJson("incomplete", "true");
+        }
         return line;
     }
 

@@ -85,19 +85,19 @@ public final class Restorer {
     }
 
     /**
-     * Returns a log line from which a file that is cleaned in place can be restored exactly. It gets a copy of the original if the
-     * spans are not enough, as for replaced malformed bytes or blank lines after a JSON object.
+     * Completes the log line of a file that is cleaned in place. It gets the checksums of both versions, and a copy of the original
+     * if the spans are not enough, as for replaced malformed bytes or blank lines after a JSON object.
      */
     public static String restorable(String line, String cleanedText, byte[] original) throws IOException {
         Restorer restorer = new Restorer(new BufferedReader(Reader.nullReader(), 1), "", "", reason -> {});
+        boolean rebuilds;
         try {
-            if (Arrays.equals(restorer.ofCleaned(JSON.readTree(line), cleanedText), original)) {
-                return line;
-            }
+            rebuilds = Arrays.equals(restorer.ofCleaned(JSON.readTree(line), cleanedText), original);
         } catch (MalformedDataException e) {
-            // The copy is added below.
+            rebuilds = false;
         }
-        return RemovedRecord.withSource(line, original);
+        String complete = rebuilds ? line : RemovedRecord.withSource(line, original);
+        return RemovedRecord.withChecksums(complete, cleanedText.getBytes(StandardCharsets.UTF_8), original);
     }
 
     /** Returns the name of a record's file, which must lie inside the folder. */
@@ -118,6 +118,16 @@ public final class Restorer {
     private byte[] ofFile(JsonNode record, byte[] content) {
         if (record.has("source") && Arrays.equals(content, original(record, ""))) {
             return content;
+        }
+        if (record.has("crc32c")) {
+            long checksum = RemovedRecord.checksum(content);
+            if (checksum == record.path("crc32c").path(0).asLong()) {
+                return ofCleaned(record, utf8(content));
+            }
+            if (checksum == record.path("crc32c").path(1).asLong()) {
+                return content;
+            }
+            throw new MalformedDataException(0, "it has changed since it was cleaned");
         }
         try {
             return ofCleaned(record, utf8(content));
@@ -164,6 +174,9 @@ public final class Restorer {
                 }
                 if ((record.has("source") && (table || isJson(record))) || !isLost(record)) {
                     out.write("", original(record, text));
+                    if (record.has("incomplete")) {
+                        onLost.accept(record.path("reason").asText());
+                    }
                 }
             }
             String last = line(kept);
