@@ -32,9 +32,19 @@ class FailedRowsTest {
     void anOversizedParagraphKeepsItsRow() throws IOException {
         String header = "article,paragraph,text\n";
         String rest = "a,1," + STORY + "\nb,0," + STORY + "\n";
-        assertThat(clean("in.csv", header + "a,0," + "x".repeat(2000) + "\n" + rest)
-                        .out())
-                .isEqualTo(header + "a,0,\n" + rest);
+        Path log = root.resolve("log.jsonl");
+        Run run = clean("in.csv", header + "a,0," + "x".repeat(2000) + "\n" + rest, "--removed=" + log);
+        assertThat(run.out()).isEqualTo(header + "a,0,\n" + rest);
+        assertThat(Run.in(root, run.out(), "restore", "-", "--removed", log).err())
+                .contains("not restored");
+    }
+
+    @Test
+    void theIdGoesInItsColumnEvenIfNoRecordIsRead() throws IOException {
+        String large = "{\"article_id\": \"a\", \"text\": \"" + "x".repeat(2000) + "\"}\n";
+        String small = "{\"article_id\": \"b\", \"text\": \"" + STORY + "\"}\n";
+        assertThat(clean("in.jsonl", large + small).out()).isEqualTo("article_id,text\na,\nb," + STORY + "\n");
+        assertThat(clean("in.jsonl", large).out()).isEqualTo("id,text\na,\n");
     }
 
     @Test

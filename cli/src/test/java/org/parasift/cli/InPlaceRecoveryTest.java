@@ -143,8 +143,34 @@ class InPlaceRecoveryTest {
         run("clean @/json --out-dir @/json --any-topic --to json --removed @/log.jsonl");
         assertThat(FolderState.of(folder)).containsOnlyKeys("a.json", "b.json");
         assertThat(folder.resolve("b.json")).content().doesNotContain("newsletter");
-        run("restore @/json --out-dir @/json --removed @/log.jsonl");
-        assertThat(FolderState.of(folder)).isEqualTo(before);
+        String restore = "restore @/json --out-dir @/json --removed @/log.jsonl";
+        String cleaned = Files.readString(folder.resolve("a.json"));
+        Files.writeString(folder.resolve("a.json"), cleaned.replace("Iran", "Iraq"));
+        assertThat(run(restore).err()).contains("a.json does not match");
+        Files.writeString(folder.resolve("a.json"), cleaned);
+        for (int repeats = 0; repeats < 2; repeats++) {
+            assertThat(run(restore).code()).isZero();
+            assertThat(FolderState.of(folder)).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void aConversionKeepsItsSource() throws IOException {
+        String json = "{\"text\": " + JsonObject.quote(STORY + PROMPT) + "}\n";
+        Path file =
+                Files.writeString(Files.createDirectory(root.resolve("json")).resolve("a.json"), json);
+        assertThat(run("clean @/json --out-dir @/json --any-topic --to jsonl").err())
+                .contains("not cleaned in place");
+        assertThat(file).hasContent(json);
+    }
+
+    @Test
+    void restoreNeverFinishesAnInterruptedClean() throws IOException {
+        Files.writeString(root.resolve("log.jsonl"), "an earlier log\n");
+        failToReplace(root, root.resolve("in/a2.txt"), words(CLEAN_FOLDER + "log.jsonl"));
+        assertThat(run("restore @/in --out-dir @/in --removed @/log-2.jsonl").err())
+                .contains("cancelled an interrupted run", "a line that clean did not write");
+        assertThat(articles()).containsEntry("a1.txt", STORY).containsEntry("z.txt", STORY + PROMPT);
     }
 
     @Test
@@ -171,9 +197,13 @@ class InPlaceRecoveryTest {
         assertThat(articles()).isEqualTo(edited).containsEntry("a1.txt", STORY);
     }
 
-    @Test
-    void restoreAcceptsFilesThatAreAlreadyRestored() throws IOException {
+    /** The logs of release 0.4.0 have no checksums. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoreAcceptsFilesThatAreAlreadyRestored(boolean checksums) throws IOException {
         run(CLEAN_FOLDER + "log.jsonl");
+        Path log = root.resolve("log.jsonl");
+        Files.writeString(log, Files.readString(log).replace("crc32c", checksums ? "crc32c" : "unknown"));
         Files.writeString(root.resolve("in/a1.txt"), STORY + PROMPT);
         assertThat(run("restore @/in/b/.. --out-dir @/in --removed @/log.jsonl").err())
                 .doesNotContain("does not match");

@@ -69,6 +69,22 @@ class LegacyInPlaceRunTest {
         assertAll(ORIGINAL);
     }
 
+    /** That release wrote a copy of a Markdown file instead of staging it. */
+    @Test
+    void aFileThatWasNotStagedIsReported() throws IOException {
+        write("b/d.md", ORIGINAL);
+        write("m-blank.txt", "");
+        String log = root.resolve("log.jsonl").toString();
+        Run.interruptAtMessage(root, "m-blank.txt", clean("--removed", log));
+        Files.move(folder.resolve(".parasift.pending"), root.resolve("unused"));
+        write(".parasift.staged/a.txt", CLEANED);
+        write(".parasift.staged/b/c.txt", CLEANED);
+
+        assertThat(Run.in(root, "", (Object[]) clean("--removed", log, "--resume"))
+                        .err())
+                .contains("parasift: " + folder.resolve("b/d.md") + ": not cleaned in place by the interrupted run");
+    }
+
     @Test
     void partlyAppliedFilesAreFinished() throws IOException {
         write("z.txt", CLEANED);

@@ -2,6 +2,7 @@ package org.parasift.cli.command;
 
 import java.io.File;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -115,8 +116,8 @@ public final class OptionValues {
     }
 
     /**
-     * An output file. A path that ends with a slash is a folder, in which the file gets a default name. {@code /dev/stdout} is the
-     * same as {@code -}, so that the command's summary moves to standard error.
+     * An output file. A path that ends with a slash is a folder, in which the file gets a default name. If {@code /dev/stdout} is
+     * redirected to a file, it is treated as {@code -}, so that the command's summary stays out of that file.
      */
     abstract static class OutputPath implements ITypeConverter<Path> {
         private final String usual;
@@ -128,7 +129,7 @@ public final class OptionValues {
         @Override
         public final Path convert(String value) {
             Path path = isFolder(value) ? Path.of(value).resolve(usual) : Path.of(value);
-            return Destination.isStandardOutput(path) ? Path.of("-") : path;
+            return Destination.isStandardOutput(path) && Files.isRegularFile(path) ? Path.of("-") : path;
         }
     }
 

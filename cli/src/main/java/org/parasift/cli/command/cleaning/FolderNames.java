@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,7 +65,10 @@ final class FolderNames {
     }
 
     private Optional<String> obstacle(Document.Origin origin) {
-        if (!InPlaceCleaning.isOwnFormat(origin, format)) {
+        // One object is valid both as JSON and as JSONL, so the suffix tells whether the user is converting it.
+        boolean converted = format != OutputFormat.TEXT
+                && !origin.file().toLowerCase(Locale.ROOT).endsWith(format.suffix());
+        if (converted || !InPlaceCleaning.isOwnFormat(origin, format)) {
             return Optional.of(InPlaceCleaning.OTHER_FORMAT); // without reading the file again
         }
         return obstacles.computeIfAbsent(origin.file(), file -> {

@@ -149,10 +149,13 @@ final class FolderSink implements DocumentRun.Sink<CleanedRecord> {
     @Override
     public void skip(Document document) throws IOException {
         Name name = names.of(document);
-        if (document instanceof Document.Text
+        boolean named = document instanceof Document.Text
                 && conflict(name).isEmpty()
-                && target.files().take(name.path())) {
-            target.keep(name);
+                && target.files().take(name.path());
+        if (named && !target.keep(name) && name.inPlace()) {
+            unreplaced.add(
+                    "not cleaned in place by the interrupted run (clean such files again)",
+                    target.path().resolve(name.path()).toString());
         }
         cleaning.tally().add(document, CleanedRecord.SKIPPED);
     }

@@ -50,14 +50,13 @@ final class FolderTarget implements Closeable {
         return new LegacyInPlaceRun(folder).isPartlyApplied() || Files.exists(new StagingFolder(folder).plan());
     }
 
-    /** Replaces the remaining files of such a run, and returns its plan unless it was of release 0.4.0. */
-    static Optional<ReplacementPlan> finishReplacing(Path folder) throws IOException {
+    /** Replaces the remaining files of such a run. */
+    static void finishReplacing(Path folder) throws IOException {
         new LegacyInPlaceRun(folder).finish();
         Optional<ReplacementPlan> plan = ReplacementPlan.interrupted(folder);
         if (plan.isPresent()) {
             plan.get().apply();
         }
-        return plan;
     }
 
     /**
@@ -107,14 +106,14 @@ final class FolderTarget implements Closeable {
         return isStaged(name) ? resumesByFile && staged.isStaged(name.path()) : keepsFiles && files.has(name.path());
     }
 
-    /** Keeps the result of a record that an interrupted run has finished. */
-    void keep(Name name) throws IOException {
+    /** Keeps the result of a record that an interrupted run has finished. Returns false if there is none to apply. */
+    boolean keep(Name name) throws IOException {
         if (name.inPlace() && !staged.isContinued()) {
             throw new IOException(path + ": the files that the interrupted run staged are missing"
                     + " (start again without --resume)");
         }
         replacesInput |= name.inPlace();
-        staged.keep(name.path());
+        return staged.keep(name.path());
     }
 
     /** Writes or stages a file. Returns false if the file already has other content under another name. */

@@ -19,7 +19,7 @@ final class NumberedNames {
         return number == 1 ? name : SUFFIX.matcher(name).replaceFirst("-" + number + "$0");
     }
 
-    /** Copies a file to the first free numbered name beside it, with its permissions, and returns the copy once it is on disk. */
+    /** Copies a file to the first free numbered name in its folder, with its permissions, and returns the copy once it is on disk. */
     static Path copy(Path file) throws IOException {
         for (int number = 2; ; number++) {
             Path copy = file.resolveSibling(of(file.getFileName().toString(), number));

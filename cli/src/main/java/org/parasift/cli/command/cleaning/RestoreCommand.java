@@ -94,13 +94,16 @@ public final class RestoreCommand extends BaseCommand {
         String command = "restore " + Path.of(cleaned).toRealPath() + " "
                 + removed.toAbsolutePath().normalize();
         try (OutputFolder locked = OutputFolder.open(path, "")) {
-            Optional<ReplacementPlan> interrupted = FolderTarget.finishReplacing(path);
-            if (inPlace
-                    && interrupted
-                            .filter(plan -> plan.command().equals(command))
-                            .isPresent()) {
+            Optional<ReplacementPlan> own = ReplacementPlan.interrupted(path)
+                    .filter(plan -> inPlace && plan.command().equals(command));
+            if (own.isPresent()) {
+                own.get().apply();
                 console.complain(path + ": replaced the remaining files of the interrupted run");
                 return;
+            }
+            if (FolderTarget.isPartlyReplaced(path)) {
+                new LegacyInPlaceRun(path).delete(); // opening the staged files discards a plan of this version
+                console.complain(path + ": cancelled an interrupted run, which had replaced only some of the files");
             }
             StagedFiles staged = StagedFiles.open(path, command, false);
             ReplacementPlan plan;

@@ -87,17 +87,18 @@ final class StagedFiles implements Closeable {
         return file != null && isOriginal(file) && isIntact(file);
     }
 
-    /** Keeps what an interrupted run has staged under a name, if anything. Its other files are not applied. */
-    void keep(String name) throws IOException {
+    /** Keeps what an interrupted run has staged under a name, or returns false. Its other files are not applied. */
+    boolean keep(String name) throws IOException {
         StagedFile file = earlier.get(name);
         if (file == null) {
-            return;
+            return false;
         }
         if (!isIntact(file)) {
             throw new IOException(folder.resolve(name)
                     + ": the content that the interrupted run staged is damaged (start again without --resume)");
         }
         files.putIfAbsent(target(name), file);
+        return true;
     }
 
     /** Stages the new content of a file. Returns false if the file already has other content under another name, such as a link. */
@@ -154,10 +155,15 @@ final class StagedFiles implements Closeable {
 
     private StagedFile store(String name, byte[] content) throws IOException {
         OutputStream lines = index();
-        StagedFile file = new StagedFile(
-                nextNumber++, StagedFile.checksum(folder.resolve(name)), StagedFile.checksum(content), name);
+        Path original = folder.resolve(name);
+        StagedFile file =
+                new StagedFile(nextNumber++, StagedFile.checksum(original), StagedFile.checksum(content), name);
         if (file.isChange()) {
-            Files.write(staging.content(file), content);
+            Path stored = staging.content(file);
+            if (Files.isRegularFile(original)) {
+                FileAccess.createReplacement(original, stored);
+            }
+            Files.write(stored, content);
         }
         lines.write(file.line().getBytes(UTF_8)); // unbuffered, so that no checkpoint of the log is ahead of it
         return file;
@@ -179,7 +185,7 @@ final class StagedFiles implements Closeable {
         return Files.exists(file) ? file.toRealPath() : Destination.linked(file).toAbsolutePath();
     }
 
-    /** Finds the usual obstacles while every file is still unchanged. */
+    /** Finds common obstacles while every file is still unchanged. */
     private static void requireReplaceable(Path target) throws IOException {
         if (Files.isDirectory(target)) {
             throw new IOException("a folder (expected a file name)");
