@@ -25,6 +25,11 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
     private static final Pattern NO_STORY =
             Pattern.compile("(image|audio|video|font)/.*|.*(signature|pgp-keys|vcard|calendar|/css)");
 
+    /** Creates a message that was decoded. */
+    public MimeMessage(boolean isPage, MarkupSource source) {
+        this(isPage, source, "");
+    }
+
     /** Returns the first body that has text. A {@code named} charset overrides the declared one. */
     public static Optional<MimeMessage> parse(byte[] bytes, Optional<Charset> named) {
         return parseAll(bytes, named, notice -> {}).stream().findFirst();
@@ -113,7 +118,7 @@ public record MimeMessage(boolean isPage, MarkupSource source, String error) {
                 .map(part -> page ? asHtml(part) : part.source.text())
                 .collect(Collectors.joining(page ? "<br>" : "\n\n"));
         long replaced = parts.stream().mapToLong(part -> part.source.replaced()).sum();
-        return new MimeMessage(page, new MarkupSource(text, replaced), "");
+        return new MimeMessage(page, new MarkupSource(text, replaced));
     }
 
     private static String asHtml(MimePart part) {
