@@ -3,13 +3,16 @@ package org.parasift.train.news;
 import static org.parasift.train.news.DraftArticle.NOTICE;
 import static org.parasift.train.news.DraftArticle.added;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.SyntheticParagraph.own;
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Adds boilerplate that resembles story text to a {@link DraftArticle}, so that the model learns to drop it. */
 final class AddedBoilerplate extends DraftEditor {

@@ -13,6 +13,11 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Trains the word-bigram scores that only the second-stage model reads. Each separates story text from one class of text: anything
@@ -21,7 +26,7 @@ import org.parasift.train.internal.settings.Settings;
 final class AuxiliaryScores {
     static final List<String> NAMES = List.of("page", "comment", "notice", "error-page");
 
-    private static final Set<String> NOTICES = Set.of(WebPages.NOTICE, "promo", "byline", "furniture");
+    private static final Set<String> NOTICES = Set.of(Kinds.NOTICE, "promo", "byline", "furniture");
     private static final int PROSE_WORDS = 8;
 
     private final List<Example> rows = new ArrayList<>();
@@ -47,8 +52,8 @@ final class AuxiliaryScores {
                 .filter(row -> row.sure() == Sure.YES && !WrittenTexts.isWritten(row) && seen.add(row.text()))
                 .toList();
         List<Example> story = sample(all, row -> !NewsData.isSpam(row), interval);
-        List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Sentences.words(row.text()) >= PROSE_WORDS, 1);
-        List<Example> pageSpam = sample(all, row -> NewsData.isSpam(row) && NewsData.isWebPage(row), 1);
+        List<Example> prose = sample(all, row -> NewsData.isSpam(row) && Prose.words(row.text()) >= PROSE_WORDS, 1);
+        List<Example> pageSpam = sample(all, row -> NewsData.isSpam(row) && NewsExamples.isWebPage(row), 1);
         if (pageSpam.isEmpty()) { // a fold or a caller's own data may have no web pages
             pageSpam = sample(all, NewsData::isSpam, 1);
         }
@@ -58,8 +63,8 @@ final class AuxiliaryScores {
         List<Example> lookalikes = scores.written(
                 data, WrittenTexts.LOOKALIKES, WrittenTexts.VOICES, WrittenTexts.ENDINGS, WrittenTexts.COLUMNS);
         return List.of(
-                scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsData.isWebPage(row), 1), false, 1)
-                        .add(sample(story, row -> !NewsData.isWebPage(row), 2), false, 1)
+                scores.add(sample(all, row -> !NewsData.isSpam(row) && NewsExamples.isWebPage(row), 1), false, 1)
+                        .add(sample(story, row -> !NewsExamples.isWebPage(row), 2), false, 1)
                         .add(pageSpam, true, 1)
                         .add(sample(prose, row -> NOTICES.contains(row.kind()), 1), true, 1)
                         .add(notices, true, 1)
@@ -67,7 +72,7 @@ final class AuxiliaryScores {
                         .add(lookalikes, false, 1)
                         .fit(NAMES.get(0)),
                 scores.add(story, false, 1)
-                        .add(sample(prose, row -> row.kind().equals(WebPages.COMMENT), 1), true, commentWeight)
+                        .add(sample(prose, row -> row.kind().equals(Kinds.COMMENT), 1), true, commentWeight)
                         .add(scores.drawn("comments", "text-scores.comment.template-count"), true, 1)
                         .add(scores.written(data, WrittenTexts.COMMENTS), true, writtenWeight)
                         .add(lookalikes, false, writtenWeight)
@@ -104,9 +109,9 @@ final class AuxiliaryScores {
     /** Returns written paragraphs and their sentences, because a classifier scores both. */
     private List<Example> written(NewsData data, WrittenTexts... kinds) {
         SplittableRandom random = new SplittableRandom(settings.seed());
-        return WrittenTexts.in(data, kinds).stream()
+        return WrittenTexts.in(data.pages(), kinds).stream()
                 .map(text -> Phrases.fill(text, random))
-                .flatMap(text -> Stream.concat(Stream.of(text), Sentences.of(text).stream()))
+                .flatMap(text -> Stream.concat(Stream.of(text), Prose.sentences(text).stream()))
                 .distinct()
                 .map(text -> alone(text, true))
                 .toList();

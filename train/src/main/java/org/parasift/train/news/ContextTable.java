@@ -10,6 +10,7 @@ import org.parasift.classify.Model;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
 
 /**
  * Holds the training rows of the second stage, in one table for boilerplate and one for text from unrelated articles. One
@@ -82,7 +83,7 @@ final class ContextTable {
                 float margin = spam ? numbers[firstScore] : -numbers[firstScore];
                 double balanced = weight.applyAsDouble(row) * (spam ? 1 : balance);
                 sample(siteSpam, numbers, spam, balanced, boilerplate.minWeight(margin));
-                if (spliced && row.kind().equals(SyntheticArticles.BLURB)) {
+                if (spliced && row.kind().equals(Kinds.BLURB)) {
                     sample(foreignProse, numbers, true, foreignWeight, unrelated.weight());
                 } else if (!spam) {
                     sample(foreignProse, numbers, false, ownWeight, unrelated.minWeight(-numbers[firstForeign]));

@@ -16,6 +16,8 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
 public final class ContextTraining {
@@ -58,7 +60,7 @@ public final class ContextTraining {
                 .mapToObj(fold -> {
                     Map<Boolean, List<Example>> isWeb = folds.pages(fold).stream()
                             .filter(row -> !WrittenTexts.isWritten(row))
-                            .collect(Collectors.partitioningBy(NewsData::isWebPage));
+                            .collect(Collectors.partitioningBy(NewsExamples::isWebPage));
                     ContextTable table = new ContextTable(first.get(fold), settings, seed + fold);
                     table.add(folds.labelled(fold), row -> sites.of(row) * (labelled.isChosen(row) ? 1 : randomWeight));
                     table.add(isWeb.getOrDefault(false, List.of()), sites::of);

@@ -7,6 +7,9 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** The article that {@link SyntheticDamage} is building, with the texts and random numbers that its steps share. */
 final class DraftArticle {
@@ -42,7 +45,7 @@ final class DraftArticle {
     }
 
     static boolean isProse(Example row) {
-        return row.sure() == Sure.YES && !NewsData.isSpam(row) && Sentences.isProse(row.text(), 8);
+        return row.sure() == Sure.YES && !NewsData.isSpam(row) && Prose.isProse(row.text(), 8);
     }
 
     /** Copies an article up to a random paragraph of prose. Some copies have one short sentence per paragraph. */
@@ -57,8 +60,8 @@ final class DraftArticle {
                         SyntheticParagraph.of(row).withText(terse && isProse(row) ? shortest(row.text()) : row.text()));
                 left -= isProse(row) ? 1 : 0;
             } else if (isProse(row)) {
-                Sentences.of(row.text()).stream()
-                        .filter(sentence -> Sentences.isProse(sentence, 4))
+                Prose.sentences(row.text()).stream()
+                        .filter(sentence -> Prose.isProse(sentence, 4))
                         .forEach(unused::add);
             }
         }
@@ -66,8 +69,8 @@ final class DraftArticle {
     }
 
     private static String shortest(String paragraph) {
-        return Sentences.of(paragraph).stream()
-                .filter(sentence -> Sentences.isProse(sentence, 8))
+        return Prose.sentences(paragraph).stream()
+                .filter(sentence -> Prose.isProse(sentence, 8))
                 .min(Comparator.comparingInt(String::length))
                 .orElse(paragraph);
     }
@@ -79,7 +82,7 @@ final class DraftArticle {
     /** Takes an unused sentence of at most this many words, if there is one. */
     String shortSentence(int words, String otherwise) {
         for (int i = 0; i < unused.size(); i++) {
-            if (Sentences.words(unused.get(i)) <= words) {
+            if (Prose.words(unused.get(i)) <= words) {
                 return unused.remove(i);
             }
         }
@@ -93,8 +96,8 @@ final class DraftArticle {
                     .filter(DraftArticle::isProse)
                     .limit(3)
                     .toList();
-            String sentence = Sentences.of(pick(opening).text()).get(0);
-            if (Sentences.isProse(sentence, 6) && Sentences.words(sentence) <= maxWords) {
+            String sentence = Prose.sentences(pick(opening).text()).get(0);
+            if (Prose.isProse(sentence, 6) && Prose.words(sentence) <= maxWords) {
                 return sentence;
             }
         }
@@ -104,7 +107,7 @@ final class DraftArticle {
     boolean isOwnProse(int p) {
         return parts.get(p).sure()
                 && !parts.get(p).spam()
-                && Sentences.isProse(parts.get(p).text(), 8);
+                && Prose.isProse(parts.get(p).text(), 8);
     }
 
     static SyntheticParagraph focus(SyntheticParagraph part) {

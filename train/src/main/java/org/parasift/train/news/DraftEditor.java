@@ -2,6 +2,7 @@ package org.parasift.train.news;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** Changes a {@link DraftArticle}. All editors of a draft share its paragraphs and its random numbers. */
 abstract class DraftEditor {

@@ -1,6 +1,6 @@
 package org.parasift.train.news;
 
-import static org.parasift.train.news.SyntheticParagraph.own;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** The named sets of rows on which the built-in model's metrics are reported. None was selected for its content. */
 public record HeldOutSets(Map<String, List<Example>> sets) {

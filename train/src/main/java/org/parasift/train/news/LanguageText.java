@@ -3,6 +3,8 @@ package org.parasift.train.news;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** A labelled text or whole page that trains the model for other languages, with one row per line. */
 record LanguageText(String language, boolean isPage, List<Example> rows) {
@@ -23,7 +25,7 @@ record LanguageText(String language, boolean isPage, List<Example> rows) {
 
     /** Returns whether the text was saved by a scraper or an extractor, rather than rendered from a page. */
     boolean isScraped() {
-        return !rows.get(0).article().id().startsWith(NewsData.WEB_PAGE);
+        return !rows.get(0).article().id().startsWith(NewsExamples.WEB_PAGE);
     }
 
     String site() {

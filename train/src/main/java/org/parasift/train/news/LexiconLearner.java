@@ -15,6 +15,7 @@ import org.parasift.token.TokenizedArticle;
 import org.parasift.token.Tokenizer;
 import org.parasift.token.Tokens;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Prose;
 
 /**
  * Learns a {@link Lexicon}, the idf and a vector for each content word, from unlabelled articles. The vectors are the
@@ -97,7 +98,7 @@ final class LexiconLearner {
                     .map(i -> Arrays.binarySearch(keys, Stems.key(text, tokens, i)))
                     .filter(word -> word >= 0)
                     .toArray();
-            if (words.length > 0 && Sentences.isProse(article.text(paragraph), PROSE_WORDS)) {
+            if (words.length > 0 && Prose.isProse(article.text(paragraph), PROSE_WORDS)) {
                 prose.add(words);
             }
         }

@@ -1,6 +1,5 @@
 package org.parasift.train.news;
 
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,8 +16,7 @@ import org.parasift.text.Article;
 import org.parasift.text.MarkdownText;
 import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
-import org.parasift.train.corpus.InputException;
-import org.parasift.train.corpus.LabelTable;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * The training data of a news model.
@@ -41,19 +39,14 @@ public record NewsData(
         Map<String, Integer> cluster,
         Set<String> chosen,
         SortedMap<String, String> hashes) {
-    /** Second-level domains below which registrations are made in some countries, as in {@code co.uk}. */
-    private static final Set<String> SECOND_LEVEL = Set.of("ac", "co", "com", "edu", "gov", "net", "org");
 
     /** The label of boilerplate. */
-    public static final String SPAM = "spam";
+    public static final String SPAM = NewsExamples.SPAM;
 
     /** The label of story text. */
-    public static final String ON_TOPIC = "on-topic";
+    public static final String ON_TOPIC = NewsExamples.ON_TOPIC;
 
-    public static final List<String> LABELS = List.of(ON_TOPIC, SPAM);
-
-    /** Starts the ID of a page labelled from a benchmark's ground truth. */
-    static final String WEB_PAGE = "web:";
+    public static final List<String> LABELS = NewsExamples.LABELS;
 
     /** Headlines go in turn to the headline score and to the synthetic articles of the first and second stage. */
     static final int HEADLINE_SHARE = 3;
@@ -70,7 +63,7 @@ public record NewsData(
     }
 
     public static boolean isSpam(Example row) {
-        return row.label().equals(SPAM);
+        return NewsExamples.isSpam(row);
     }
 
     /** Returns the items at {@code first}, {@code first + step} and so on. */
@@ -117,14 +110,13 @@ public record NewsData(
                 .toList();
     }
 
-    /** Whether a row's label comes from a benchmark's ground truth, which is too noisy for the first stage and for metrics. */
-    static boolean isWebPage(Example row) {
-        return row.article().id().startsWith(WEB_PAGE);
-    }
-
-    /** Returns the data without {@linkplain #isWebPage web pages}. */
+    /** Returns the data without {@linkplain NewsExamples#isWebPage web pages}. */
     NewsData withoutWebPages() {
-        return with(labelled, pages.stream().filter(row -> !isWebPage(row)).toList(), raw, headlines);
+        return with(
+                labelled,
+                pages.stream().filter(row -> !NewsExamples.isWebPage(row)).toList(),
+                raw,
+                headlines);
     }
 
     /** Returns a copy in which each article's site is derived from its id and current site. */
@@ -179,26 +171,5 @@ public record NewsData(
                 pages.stream().filter(stays).toList(),
                 staying,
                 headlines);
-    }
-
-    /** Joins a row of a label file with its article; throws {@link InputException} if they do not match. */
-    static Example example(Path file, LabelTable.Row row, Article article, String site) {
-        int size = article.paragraphs().size();
-        if (row.paragraph() >= size) {
-            throw new InputException(file.toString(), row.line(), "paragraph " + row.paragraph(), "0 to " + (size - 1));
-        }
-        if (!LABELS.contains(row.label())) {
-            throw new InputException(file.toString(), row.line(), "label " + row.label(), String.join(" or ", LABELS));
-        }
-        return new Example(article, row.paragraph(), row.label(), row.kind(), row.sure(), site, row.line());
-    }
-
-    /** The registered domain of a host: {@code example.co.uk} of {@code news.example.co.uk}. */
-    static String domain(String host) {
-        String[] parts = host.split("\\.", -1);
-        int last = parts.length - 1;
-        boolean country = last >= 2 && parts[last].length() == 2 && SECOND_LEVEL.contains(parts[last - 1]);
-        int from = Math.max(0, country ? last - 2 : last - 1);
-        return String.join(".", List.of(parts).subList(from, parts.length));
     }
 }

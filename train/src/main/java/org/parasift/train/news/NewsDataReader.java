@@ -24,6 +24,8 @@ import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Reads the training data of the built-in model. The folder must contain {@code articles-dev.csv}, {@code
@@ -117,8 +119,10 @@ public final class NewsDataReader {
         JsonLines.read(file, List.of(), hashes, (page, line) -> records.add(page));
         return records.parallelStream()
                 .filter(page -> page.path("language").asText().equals("en"))
-                .flatMap(page ->
-                        WebPages.rows(page, NewsData.domain(page.path("site").asText()), settings).stream())
+                .flatMap(
+                        page -> WebPages.rows(
+                                page, NewsExamples.domain(page.path("site").asText()), settings)
+                                .stream())
                 .toList();
     }
 
@@ -153,7 +157,7 @@ public final class NewsDataReader {
 
     /** Replaces a source such as {@code cleaneval www.example.org} with its domain. */
     private static Example withDomain(Example row) {
-        return row.at(NewsData.domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
+        return row.at(NewsExamples.domain(row.site().substring(row.site().lastIndexOf(' ') + 1)));
     }
 
     private List<RawArticle> raw(Path file) throws IOException {
@@ -210,7 +214,7 @@ public final class NewsDataReader {
             }
             Article article = source.article();
             Map<Integer, Example> given = new HashMap<>();
-            rows.forEach(row -> given.put(row.paragraph(), NewsData.example(file, row, article, source.site())));
+            rows.forEach(row -> given.put(row.paragraph(), NewsExamples.example(file, row, article, source.site())));
             for (int p = 0; p < article.paragraphs().size(); p++) {
                 examples.add(given.getOrDefault(p, new Example(article, p, "", "", Sure.NO, source.site(), 0)));
             }

@@ -14,6 +14,7 @@ import org.parasift.train.eval.Prediction;
 import org.parasift.train.eval.Scores;
 import org.parasift.train.fit.Fitter;
 import org.parasift.train.fit.TooFewRowsException;
+import org.parasift.train.news.internal.examples.Prose;
 
 /**
  * Trains a news model on a user's data with the recipe of the built-in model. Unlabelled articles supply word statistics,
@@ -126,7 +127,7 @@ public final class NewsPreset {
     /** Uses the first line as the title if the article has none and the line looks like one. */
     private static RawArticle withTitle(RawArticle raw) {
         String first = raw.article().text(0);
-        boolean stays = !raw.title().isEmpty() || Sentences.ends(first) || Sentences.words(first) > LONGEST_TITLE;
+        boolean stays = !raw.title().isEmpty() || Prose.ends(first) || Prose.words(first) > LONGEST_TITLE;
         return stays ? raw : raw.titled(first);
     }
 

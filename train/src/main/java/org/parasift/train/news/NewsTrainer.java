@@ -20,6 +20,7 @@ import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.NewsSettings.Foreign;
+import org.parasift.train.news.internal.examples.Kinds;
 
 /**
  * Trains the first stage of a news model: word vectors from unlabelled articles, linear text scores, and boosted trees
@@ -111,7 +112,7 @@ public final class NewsTrainer {
                 Foreign how = recipe.foreign().get();
                 add(foreignProse, texts.inFold(fold, data.rows()), row -> NewsData.isSpam(row) ? 0 : 1, extractor);
                 ToDoubleFunction<Example> weight =
-                        row -> NewsData.isSpam(row) && !row.kind().equals(SyntheticArticles.BLURB) ? 0 : how.weight();
+                        row -> NewsData.isSpam(row) && !row.kind().equals(Kinds.BLURB) ? 0 : how.weight();
                 add(foreignProse, first(splices, how.splices()), weight, extractor);
             }
             add(subjects, texts.inFold(fold, bySubject), row -> 1, extractor);
@@ -140,10 +141,10 @@ public final class NewsTrainer {
     /** Returns the weight of a spliced row for the boilerplate trees, which do not learn unrelated text. */
     static float weight(String kind, NewsSettings recipe, Settings settings) {
         return switch (kind) {
-            case SyntheticArticles.BLURB -> 0;
-            case SyntheticArticles.TITLE -> settings.floatNumber("first-stage.boilerplate.title-weight");
-            case SyntheticArticles.REPEAT -> recipe.repeatWeight();
-            case SyntheticArticles.TEASER -> recipe.teaserWeight();
+            case Kinds.BLURB -> 0;
+            case Kinds.TITLE -> settings.floatNumber("first-stage.boilerplate.title-weight");
+            case Kinds.REPEAT -> recipe.repeatWeight();
+            case Kinds.TEASER -> recipe.teaserWeight();
             default -> recipe.spliceWeight();
         };
     }

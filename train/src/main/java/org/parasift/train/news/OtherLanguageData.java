@@ -23,6 +23,7 @@ import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
 import org.parasift.train.markup.LabelledPage;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
 final class OtherLanguageData {
@@ -63,7 +64,7 @@ final class OtherLanguageData {
                 labels.topicFolder().map(root -> root.resolve(FOLDER)).filter(Files::isDirectory);
         if (folder.isPresent()) {
             for (String site : Files.readAllLines(read.hashed(folder.get().resolve("test-sites.txt")))) {
-                read.testSites.add(NewsData.domain(site));
+                read.testSites.add(NewsExamples.domain(site));
             }
         }
         Map<String, String> bodies = read.readPages();
@@ -157,7 +158,7 @@ final class OtherLanguageData {
                         file.toString(), row.line(), "article " + row.article(), "an id in the data file of that name");
             }
             Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
-            rows.add(NewsData.example(file, row, article, origin(article).site()));
+            rows.add(NewsExamples.example(file, row, article, origin(article).site()));
         }
         addArticles(rows);
     }
@@ -202,6 +203,6 @@ final class OtherLanguageData {
     }
 
     private static String site(JsonNode record) {
-        return NewsData.domain(record.path("site").asText());
+        return NewsExamples.domain(record.path("site").asText());
     }
 }

@@ -18,6 +18,8 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.BlockTraining;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Trains the model for plain text and Markdown in languages other than English. Its trees read the layout of lines

@@ -20,6 +20,7 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.corpus.LabelTable;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * The labelled articles of {@value #FILE}, as various scrapers saved them. The training rows never include a site of
@@ -81,7 +82,7 @@ public record RecentArticles(
                         "",
                         "",
                         Sure.NO,
-                        NewsData.domain(json.path("site").asText()),
+                        NewsExamples.domain(json.path("site").asText()),
                         line));
             }
         });
@@ -107,8 +108,8 @@ public record RecentArticles(
             }
             String text = source.path("text").asText();
             Article article = articles.computeIfAbsent(row.article(), id -> ParagraphSplitter.split(id, text));
-            rows.add(NewsData.example(
-                    file, row, article, NewsData.domain(source.path("site").asText())));
+            rows.add(NewsExamples.example(
+                    file, row, article, NewsExamples.domain(source.path("site").asText())));
         }
         return List.copyOf(rows);
     }

@@ -16,6 +16,9 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 import org.parasift.train.news.internal.segments.Attachments;
 import org.parasift.train.news.internal.segments.BrokenPages;
 import org.parasift.train.news.internal.segments.LabelledLines;
@@ -46,7 +49,7 @@ final class SegmentDataReader {
                 .map(row -> row.article().id())
                 .collect(Collectors.toSet());
         List<Example> pages = data.pages().stream()
-                .filter(row -> !NewsData.isWebPage(row) && !WrittenTexts.isWritten(row))
+                .filter(row -> !NewsExamples.isWebPage(row) && !WrittenTexts.isWritten(row))
                 .toList();
         List<RawArticle> raw = NewsData.everyNth(data.raw(), 0, settings.integer("segments.unlabelled-interval"));
         Set<String> labelled = new HashSet<>(Example.byArticle(data.labelled()).keySet());
@@ -111,6 +114,6 @@ final class SegmentDataReader {
     }
 
     private static String site(JsonNode page) {
-        return NewsData.domain(page.path("site").asText());
+        return NewsExamples.domain(page.path("site").asText());
     }
 }

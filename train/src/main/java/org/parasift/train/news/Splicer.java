@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.Kinds;
 
 /**
  * Generates articles with inserted text from other articles, teasers and repeats. Not thread-safe.
@@ -14,13 +15,13 @@ import org.parasift.train.corpus.Example;
 @Deprecated(since = "0.4.0")
 public final class Splicer {
     /** The kind of a paragraph from another story. */
-    public static final String BLURB = SyntheticArticles.BLURB;
+    public static final String BLURB = Kinds.BLURB;
 
     /** The kind of another story's headline. */
-    public static final String TEASER = SyntheticArticles.TEASER;
+    public static final String TEASER = Kinds.TEASER;
 
     /** The kind of a repeat of earlier text. */
-    public static final String REPEAT = SyntheticArticles.REPEAT;
+    public static final String REPEAT = Kinds.REPEAT;
 
     private static final NewsData NO_CLUSTERS =
             new NewsData(List.of(), List.of(), List.of(), List.of(), Set.of(), Map.of(), Set.of(), new TreeMap<>());

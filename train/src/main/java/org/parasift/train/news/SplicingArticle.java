@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.parasift.text.Article;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
  * An article that receives or donates paragraphs. The site and title are empty if unknown.
@@ -13,6 +15,9 @@ import org.parasift.text.Article;
  */
 public record SplicingArticle(
         String id, String site, int cluster, String title, List<String> paragraphs, List<Integer> proseWords) {
+    /** A host's prose is on-topic from this many words. */
+    static final int PROSE_WORDS = 12;
+
     public SplicingArticle {
         paragraphs = List.copyOf(paragraphs);
         proseWords = List.copyOf(proseWords);
@@ -30,7 +35,7 @@ public record SplicingArticle(
         List<Integer> proseWords = IntStream.range(0, paragraphs.size())
                 .mapToObj(p -> {
                     String text = paragraphs.get(p);
-                    return Sentences.ends(text) && !foreign.contains(p) ? Sentences.words(text) : 0;
+                    return Prose.ends(text) && !foreign.contains(p) ? Prose.words(text) : 0;
                 })
                 .toList();
         return new SplicingArticle(article.id(), site, data.clusterOf(article.id()), title, paragraphs, proseWords);
@@ -41,6 +46,14 @@ public record SplicingArticle(
         return IntStream.range(0, paragraphs.size())
                 .filter(p -> proseWords.get(p) >= words)
                 .boxed()
+                .toList();
+    }
+
+    /** Returns the first paragraphs; those that may not be its own prose are not sure. */
+    List<SyntheticParagraph> beginning(int size) {
+        return IntStream.range(0, size)
+                .mapToObj(
+                        p -> new SyntheticParagraph(paragraphs.get(p), false, "body", proseWords.get(p) >= PROSE_WORDS))
                 .toList();
     }
 }

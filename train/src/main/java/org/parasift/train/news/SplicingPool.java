@@ -12,6 +12,7 @@ import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Prose;
 
 /**
  * The source texts of {@link SyntheticArticles}: hosts, headlines, and donors on the same topic ({@code alike}, the
@@ -19,8 +20,6 @@ import org.parasift.train.internal.settings.Settings;
  */
 public record SplicingPool(
         List<SplicingArticle> hosts, List<SplicingArticle> alike, List<SplicingArticle> others, List<String> titles) {
-    /** A host's prose is on-topic from this many words. */
-    static final int PROSE_WORDS = 12;
 
     private static final int MIN_PARAGRAPHS = 6;
     private static final int MAX_PARAGRAPHS = 60;
@@ -47,7 +46,7 @@ public record SplicingPool(
         List<String> titles = new ArrayList<>();
         pool.stream()
                 .map(RawArticle::title)
-                .filter(title -> Sentences.words(title) >= MIN_TITLE_WORDS)
+                .filter(title -> Prose.words(title) >= MIN_TITLE_WORDS)
                 .forEach(titles::add);
         titles.addAll(NewsData.everyNth(data.headlines(), 1, NewsData.HEADLINE_SHARE));
         return new SplicingPool(
@@ -87,7 +86,7 @@ public record SplicingPool(
             String id = row.article().id();
             pure.putIfAbsent(id, new RawArticle(row.article(), row.site(), "", ""));
             boolean isOwn = row.sure() == Sure.YES && !NewsData.isSpam(row);
-            if (!isOwn && Sentences.isProse(row.text(), PROSE_WORDS)) {
+            if (!isOwn && Prose.isProse(row.text(), SplicingArticle.PROSE_WORDS)) {
                 mixed.add(id);
             }
         }

@@ -2,8 +2,8 @@ package org.parasift.train.news;
 
 import static org.parasift.train.news.DraftArticle.ADDED;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.SyntheticParagraph.own;
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +11,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Makes story text in a {@link DraftArticle} resemble boilerplate, so that the model learns to keep it. */
 final class StoryDefects extends DraftEditor {
@@ -32,8 +36,8 @@ final class StoryDefects extends DraftEditor {
         int p = random.nextInt(3) > 0 ? parts.size() - 1 : random.nextInt(parts.size());
         if (draft.isOwnProse(p)) {
             String whole = parts.get(p).text();
-            String first = Sentences.of(whole).get(0);
-            String text = random.nextBoolean() && Sentences.isProse(first, 8) ? first : whole;
+            String first = Prose.sentences(whole).get(0);
+            String text = random.nextBoolean() && Prose.isProse(first, 8) ? first : whole;
             text = random.nextInt(3) == 0 ? draft.shortSentence(9, text) : text;
             String gap = random.nextInt(8) == 0 ? "" : " ";
             parts.set(p, focus(own(random.nextInt(3) == 0 ? attachment() + " " + text : text + gap + attachment())));
@@ -118,7 +122,7 @@ final class StoryDefects extends DraftEditor {
         // The sentence that shares the fewest words with the story is the easiest to mistake for boilerplate.
         String story = draft.story();
         String last = draft.unused.stream()
-                .filter(sentence -> Sentences.words(sentence) <= 14)
+                .filter(sentence -> Prose.words(sentence) <= 14)
                 .min(Comparator.comparingLong(sentence -> Stream.of(sentence.split("\\W+", -1))
                         .filter(word -> word.length() > 3 && story.contains(word))
                         .count()))
@@ -137,11 +141,11 @@ final class StoryDefects extends DraftEditor {
                 random.nextBoolean() ? Phrases.list("update-marks").get(0) : draft.pick(Phrases.list("update-marks"));
         for (int p = random.nextBoolean() ? 1 : parts.size() - 1; p < parts.size(); p++) {
             if (draft.isOwnProse(p)) {
-                String first = Sentences.of(parts.get(p).text()).get(0);
-                String text = Sentences.isProse(first, 6) ? first : parts.get(p).text();
+                String first = Prose.sentences(parts.get(p).text()).get(0);
+                String text = Prose.isProse(first, 6) ? first : parts.get(p).text();
                 text = random.nextBoolean() ? draft.shortSentence(14, text) : text;
                 SyntheticParagraph update = own(Phrases.fill(mark, random) + " " + text);
-                parts.set(p, Sentences.words(text) <= 14 ? focus(update) : update);
+                parts.set(p, Prose.words(text) <= 14 ? focus(update) : update);
             }
         }
     }

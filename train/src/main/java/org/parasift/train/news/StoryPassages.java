@@ -1,13 +1,16 @@
 package org.parasift.train.news;
 
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.SyntheticParagraph.own;
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Adds passages to a {@link DraftArticle} that belong to the story but resemble boilerplate: notes, quoted posts,

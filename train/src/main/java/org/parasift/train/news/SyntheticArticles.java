@@ -1,6 +1,6 @@
 package org.parasift.train.news;
 
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,19 +10,15 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.TooFewRowsException;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
  * Generates articles with kinds of spam that are rare in labelled data: text from unrelated articles, teasers, and
  * repeated sentences and titles. Deterministic.
  */
 final class SyntheticArticles {
-    static final String BLURB = "blurb";
-    static final String TEASER = "teaser";
-
-    /** A repeat of earlier text. */
-    static final String REPEAT = "repeat";
-
-    static final String TITLE = "title";
 
     private static final String PREFIX = "splice-";
     private static final int LONGEST_HOST = 60;
@@ -84,7 +80,7 @@ final class SyntheticArticles {
 
     private List<Example> article(String id) {
         SplicingArticle host = pick(pool.hosts());
-        parts = SyntheticParagraph.beginning(host, Math.min(host.paragraphs().size(), LONGEST_HOST));
+        parts = new ArrayList<>(host.beginning(Math.min(host.paragraphs().size(), LONGEST_HOST)));
         if (happens("first-stage.splices.repeated-sentence-probability")) {
             repeatSentence(host);
         }
@@ -96,7 +92,7 @@ final class SyntheticArticles {
         if (happens("first-stage.splices.teaser-probability")) {
             for (int teasers = 1 + random.nextInt(3); teasers > 0; teasers--) {
                 int at = 1 + random.nextInt(parts.size());
-                parts.add(at, spam(PREFIXES[random.nextInt(PREFIXES.length)] + pick(pool.titles()), TEASER));
+                parts.add(at, spam(PREFIXES[random.nextInt(PREFIXES.length)] + pick(pool.titles()), Kinds.TEASER));
             }
         }
         if (happens("first-stage.splices.headline-list-probability")) {
@@ -118,8 +114,8 @@ final class SyntheticArticles {
             return;
         }
         String source = pick(prose);
-        List<String> sentences = Sentences.of(source).stream()
-                .filter(sentence -> Sentences.words(sentence) >= 8 && Sentences.words(sentence) <= 40)
+        List<String> sentences = Prose.sentences(source).stream()
+                .filter(sentence -> Prose.words(sentence) >= 8 && Prose.words(sentence) <= 40)
                 .toList();
         if (sentences.isEmpty()) {
             return;
@@ -137,7 +133,7 @@ final class SyntheticArticles {
         }
         int at = host.paragraphs().indexOf(source) + 1 + random.nextInt(4);
         if (!sentence.isBlank()) {
-            parts.add(Math.max(1, Math.min(parts.size(), at)), spam(sentence, REPEAT));
+            parts.add(Math.max(1, Math.min(parts.size(), at)), spam(sentence, Kinds.REPEAT));
         }
     }
 
@@ -159,10 +155,10 @@ final class SyntheticArticles {
         int count = new int[] {1, 1, 1, 2, 2, 3, 4}[random.nextInt(7)];
         List<SyntheticParagraph> block = new ArrayList<>();
         if (!donor.title().isEmpty() && random.nextDouble() < 0.35) {
-            block.add(spam(donor.title(), TEASER));
+            block.add(spam(donor.title(), Kinds.TEASER));
         }
         for (String text : prose.subList(from, Math.min(prose.size(), from + count))) {
-            block.add(spam(text, BLURB));
+            block.add(spam(text, Kinds.BLURB));
         }
         parts.addAll(1 + random.nextInt(parts.size()), block);
     }
@@ -173,10 +169,10 @@ final class SyntheticArticles {
         String frame = FRAMES[random.nextInt(FRAMES.length)];
         List<SyntheticParagraph> block = new ArrayList<>();
         if (random.nextDouble() < 0.3) {
-            block.add(spam(HEADS[random.nextInt(HEADS.length)], TEASER));
+            block.add(spam(HEADS[random.nextInt(HEADS.length)], Kinds.TEASER));
         }
         for (int i = 0; i < count; i++) {
-            block.add(spam(frame.replace("%s", pick(pool.titles())), TEASER));
+            block.add(spam(frame.replace("%s", pick(pool.titles())), Kinds.TEASER));
         }
         int at = random.nextDouble() < 0.75 ? parts.size() : 1 + random.nextInt(parts.size());
         parts.addAll(at, block);
@@ -187,13 +183,13 @@ final class SyntheticArticles {
         String title = host.title();
         int repeats = new int[] {0, 0, 1, 1, 2}[random.nextInt(5)];
         if (!parts.get(0).text().equals(title)) {
-            parts.add(0, new SyntheticParagraph(title, false, TITLE, true));
+            parts.add(0, new SyntheticParagraph(title, false, Kinds.TITLE, true));
         }
         for (int i = 0; i < repeats; i++) {
-            parts.add(1, spam(pageTitle(host), REPEAT));
+            parts.add(1, spam(pageTitle(host), Kinds.REPEAT));
         }
         if (random.nextDouble() < 0.3) {
-            parts.add(1 + random.nextInt(parts.size()), spam(pageTitle(host), REPEAT));
+            parts.add(1 + random.nextInt(parts.size()), spam(pageTitle(host), Kinds.REPEAT));
         }
     }
 

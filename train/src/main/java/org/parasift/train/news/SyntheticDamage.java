@@ -5,8 +5,8 @@ import static org.parasift.train.news.DraftArticle.FOCUS;
 import static org.parasift.train.news.DraftArticle.NOTICE;
 import static org.parasift.train.news.DraftArticle.added;
 import static org.parasift.train.news.DraftArticle.focus;
-import static org.parasift.train.news.SyntheticParagraph.own;
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +14,9 @@ import java.util.List;
 import java.util.Map;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /**
  * Generates training articles by applying one of {@link StoryDefects} or {@link AddedBoilerplate} to a labelled article. It also
@@ -38,7 +41,7 @@ final class SyntheticDamage extends DraftEditor {
         int briefInterval = settings.integer("second-stage.damage.brief-interval");
         int passageInterval = settings.integer("second-stage.damage.passage-interval");
         int lineInterval = settings.integer("second-stage.damage.single-line-interval");
-        List<String> foreignTitles = WrittenTexts.in(data, WrittenTexts.HEADLINES);
+        List<String> foreignTitles = WrittenTexts.in(data.pages(), WrittenTexts.HEADLINES);
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < count && maker.canGenerate(); i++) {
@@ -153,8 +156,8 @@ final class SyntheticDamage extends DraftEditor {
         draft.unused.clear();
         source.stream()
                 .filter(DraftArticle::isProse)
-                .flatMap(row -> Sentences.of(row.text()).stream())
-                .filter(sentence -> Sentences.isProse(sentence, 4))
+                .flatMap(row -> Prose.sentences(row.text()).stream())
+                .filter(sentence -> Prose.isProse(sentence, 4))
                 .forEach(draft.unused::add);
         List<String> title = List.of(headline(source).split("\\h+", -1));
         if (title.size() >= 3 && random.nextInt(5) > 0) {

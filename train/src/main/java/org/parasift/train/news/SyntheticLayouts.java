@@ -1,6 +1,6 @@
 package org.parasift.train.news;
 
-import static org.parasift.train.news.SyntheticParagraph.spam;
+import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,6 +8,10 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
  * Generates articles in rare layouts: lists of unseen names, digests by country, timelines, interviews, live blogs,
@@ -74,8 +78,7 @@ final class SyntheticLayouts {
         if (!host.title().isEmpty() && !host.paragraphs().get(0).equals(host.title()) && random.nextInt(4) > 0) {
             own(host.title());
         }
-        parts.addAll(
-                SyntheticParagraph.beginning(host, Math.min(host.paragraphs().size(), 3 + random.nextInt(most))));
+        parts.addAll(host.beginning(Math.min(host.paragraphs().size(), 3 + random.nextInt(most))));
     }
 
     private void withNames(SplicingArticle host) {
@@ -186,7 +189,7 @@ final class SyntheticLayouts {
     private void sentences(SplicingArticle host) {
         for (String paragraph : proseOf(host)) {
             if (parts.size() < 2 * LONGEST) {
-                Sentences.of(paragraph).forEach(this::own);
+                Prose.sentences(paragraph).forEach(this::own);
             }
         }
         if (parts.isEmpty()) {
@@ -238,7 +241,7 @@ final class SyntheticLayouts {
             parts.add(teaser(story.title().isEmpty() ? pick(pool.titles()) : story.title()));
             List<String> prose = proseOf(story);
             if (withProse && !prose.isEmpty()) {
-                parts.add(spam(Sentences.of(prose.get(0)).get(0), SyntheticArticles.BLURB));
+                parts.add(spam(Prose.sentences(prose.get(0)).get(0), Kinds.BLURB));
             }
             if (under == 0) {
                 site(phrase("times").replace("%d", Integer.toString(1 + random.nextInt(11))));
@@ -257,7 +260,7 @@ final class SyntheticLayouts {
     }
 
     private static List<String> proseOf(SplicingArticle story) {
-        return story.prose(SplicingPool.PROSE_WORDS).stream()
+        return story.prose(SplicingArticle.PROSE_WORDS).stream()
                 .map(story.paragraphs()::get)
                 .toList();
     }
@@ -299,7 +302,7 @@ final class SyntheticLayouts {
     }
 
     private static SyntheticParagraph teaser(String text) {
-        return spam(text, SyntheticArticles.TEASER);
+        return spam(text, Kinds.TEASER);
     }
 
     /** Picks a phrase from a list, leaving its placeholders as they are. */

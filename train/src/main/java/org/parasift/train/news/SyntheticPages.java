@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** Generates whole pages, of which few are labelled: an article between another site's menu and footer. */
 final class SyntheticPages {
@@ -49,7 +51,7 @@ final class SyntheticPages {
             Example first = story.get(0);
             String title = titles.getOrDefault(first.article().id(), "");
             if (!title.isEmpty() && !title.equals(first.text())) {
-                parts.add(new SyntheticParagraph(title, false, SyntheticArticles.TITLE, true));
+                parts.add(new SyntheticParagraph(title, false, Kinds.TITLE, true));
             }
             parts.addAll(SyntheticParagraph.of(story));
             if (random.nextInt(4) > 0) {

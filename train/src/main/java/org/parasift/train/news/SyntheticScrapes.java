@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
  * Generates training articles in other languages by adding written lines or a list to the story of a labelled one. Each

@@ -10,6 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.Phrases;
+import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Draws the paragraphs that {@link SyntheticDamage} adds to an article, from labelled rows and {@link WrittenTexts}. */
 final class TextPool {
@@ -31,16 +35,16 @@ final class TextPool {
                 .toList();
         siteLines = texts(spam.stream().filter(row -> SITE_KINDS.contains(row.kind())), 1, 20);
         notices = texts(spam.stream().filter(row -> SITE_KINDS.contains(row.kind())), 14, 120);
-        comments = texts(spam.stream().filter(row -> row.kind().equals(WebPages.COMMENT)), 10, 120);
+        comments = texts(spam.stream().filter(row -> row.kind().equals(Kinds.COMMENT)), 10, 120);
         for (WrittenTexts kind : WrittenTexts.values()) {
-            written.put(kind, WrittenTexts.in(data, kind));
+            written.put(kind, WrittenTexts.in(data.pages(), kind));
         }
         this.random = random;
     }
 
     private static List<String> texts(Stream<Example> rows, int leastWords, int mostWords) {
         return rows.map(Example::text)
-                .filter(text -> Sentences.words(text) >= leastWords && Sentences.words(text) <= mostWords)
+                .filter(text -> Prose.words(text) >= leastWords && Prose.words(text) <= mostWords)
                 .distinct()
                 .toList();
     }

@@ -17,6 +17,7 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Prose;
 
 /**
  * Trains the linear word scores that the trees use as columns: for boilerplate, for headlines, and optionally for the
@@ -145,9 +146,9 @@ final class TextScoreTraining {
             }
             List<String> sentences = article.article().paragraphs().stream()
                     .map(article.article()::text)
-                    .filter(text -> Sentences.isProse(text, 4))
-                    .flatMap(text -> Sentences.of(text).stream())
-                    .filter(text -> Sentences.words(text) >= 4 && Sentences.words(text) <= 20)
+                    .filter(text -> Prose.isProse(text, 4))
+                    .flatMap(text -> Prose.sentences(text).stream())
+                    .filter(text -> Prose.words(text) >= 4 && Prose.words(text) <= 20)
                     .toList();
             for (int i = 0; i < sentencesPerArticle && !sentences.isEmpty(); i++) {
                 String sentence = sentences.get(random.nextInt(sentences.size()));

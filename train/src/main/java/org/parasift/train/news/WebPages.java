@@ -14,6 +14,9 @@ import org.parasift.io.internal.markup.PageBlocks.Style;
 import org.parasift.token.Tokenizer;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /**
  * Labels the lines of a web page from the ground truth of a content extraction benchmark.
@@ -22,11 +25,6 @@ import org.parasift.train.internal.settings.Settings;
  * the headline and the end of the story that the ground truth omits is therefore left unlabelled, unless it is a link.
  */
 final class WebPages {
-    /** The kind of a line in a reader comment section. */
-    static final String COMMENT = "comment";
-
-    /** The kind of a line in a footer, an author box, an appeal or a legal notice. */
-    static final String NOTICE = "notice";
 
     /** Ends the ID of a page that is rendered as an extract. */
     static final String EXTRACT = ":extract";
@@ -101,7 +99,8 @@ final class WebPages {
             double match = body.match(own);
             boolean isStory = b == headline || (inside && match >= minMatch);
             boolean isLong = own.size() >= GRAM;
-            String kind = isStory ? "body" : block.isComment() ? COMMENT : block.isNotice() ? NOTICE : "page";
+            String kind =
+                    isStory ? "body" : block.isComment() ? Kinds.COMMENT : block.isNotice() ? Kinds.NOTICE : "page";
             boolean sure = isStory
                     ? (seen.add(own) || !isLong) && (b == headline || !block.isLink())
                     : (!inside || (block.isLink() && !own.isEmpty()))
@@ -109,7 +108,7 @@ final class WebPages {
                             && (!isLong || (match < minMatch / 2 && optional.match(own) < minMatch));
             matched += isStory ? own.size() : 0;
             boolean isExtracted = isStory
-                    || (b > headline && kind.equals(COMMENT))
+                    || (b > headline && kind.equals(Kinds.COMMENT))
                     || (!block.isLink() && PARAGRAPH_TAGS.matcher(block.tag()).matches());
             for (String line : block.lines()) {
                 SyntheticParagraph paragraph = new SyntheticParagraph(line, !isStory, kind, sure);
@@ -122,8 +121,8 @@ final class WebPages {
         if (matched < settings.number("data.web-pages.coverage-fraction") * body.size) {
             return List.of();
         }
-        List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsData.WEB_PAGE + id, whole, site));
-        rows.addAll(SyntheticParagraph.rows(NewsData.WEB_PAGE + id + EXTRACT, extract, site));
+        List<Example> rows = new ArrayList<>(SyntheticParagraph.rows(NewsExamples.WEB_PAGE + id, whole, site));
+        rows.addAll(SyntheticParagraph.rows(NewsExamples.WEB_PAGE + id + EXTRACT, extract, site));
         return rows;
     }
 

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** A model-written line in a language other than English: boilerplate, or story text that resembles it. */
 record WrittenLine(String language, Kind kind, String text) {

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 class NewsDataReaderTest {
     private static final String HEAD = "article,paragraph,label,kind,sure,source,site,text\n";
@@ -194,7 +195,7 @@ class NewsDataReaderTest {
         "localhost, localhost"
     })
     void theSiteIsWhatIsRegistered(String host, String site) {
-        assertThat(NewsData.domain(host)).isEqualTo(site);
+        assertThat(NewsExamples.domain(host)).isEqualTo(site);
     }
 
     @Test

@@ -16,6 +16,7 @@ import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.Kinds;
 
 class NewsTrainerTest {
     /** Site spam learns headlines and repeats from splices, and no foreign prose. */
@@ -60,7 +61,7 @@ class NewsTrainerTest {
         for (String other : List.of("mixed", "unsure", "sport")) {
             assertThat(rows).noneMatch(row -> row.text().contains(other));
         }
-        assertThat(rows.stream().filter(row -> row.kind().equals(SyntheticArticles.BLURB)))
+        assertThat(rows.stream().filter(row -> row.kind().equals(Kinds.BLURB)))
                 .isNotEmpty()
                 .noneMatch(row -> row.text().contains("pure"));
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.Kinds;
 
 class SyntheticArticlesTest {
     private static final List<String> TITLES = List.of("A headline of nobody's story", "Another one, just as foreign");
@@ -40,10 +41,9 @@ class SyntheticArticlesTest {
             switch (row.kind()) {
                 case "body" -> assertThat(row.text()).contains("The war of");
                 case "title" -> assertThat(row.text()).startsWith("Title of war");
-                case SyntheticArticles.BLURB -> assertThat(row.text()).containsPattern("The (treaty|song) of");
-                case SyntheticArticles.REPEAT ->
-                    assertThat(row.text()).doesNotContain("treaty", "song", "headline", "foreign");
-                case SyntheticArticles.TEASER -> assertThat(row.text()).doesNotContain("war of");
+                case Kinds.BLURB -> assertThat(row.text()).containsPattern("The (treaty|song) of");
+                case Kinds.REPEAT -> assertThat(row.text()).doesNotContain("treaty", "song", "headline", "foreign");
+                case Kinds.TEASER -> assertThat(row.text()).doesNotContain("war of");
                 default -> throw new AssertionError(row.kind());
             }
             boolean own = row.kind().equals("body") || row.kind().equals("title");
@@ -55,8 +55,7 @@ class SyntheticArticlesTest {
     void everyKindOccursAndTitlesComeFirst() {
         List<Example> rows = splices(1);
         assertThat(rows.stream().map(Example::kind).distinct())
-                .containsExactlyInAnyOrder(
-                        "body", "title", SyntheticArticles.BLURB, SyntheticArticles.REPEAT, SyntheticArticles.TEASER);
+                .containsExactlyInAnyOrder("body", "title", Kinds.BLURB, Kinds.REPEAT, Kinds.TEASER);
         assertThat(rows.stream().filter(row -> row.kind().equals("title")))
                 .allSatisfy(row -> assertThat(row.paragraph()).isZero());
         assertThat(rows.stream()
@@ -68,7 +67,7 @@ class SyntheticArticlesTest {
     @Test
     void titlesAreRepeatedAsTheyAreInCapitalsAndWithTheSitesName() {
         List<String> repeats = splices(1).stream()
-                .filter(row -> row.kind().equals(SyntheticArticles.REPEAT))
+                .filter(row -> row.kind().equals(Kinds.REPEAT))
                 .map(Example::text)
                 .toList();
         assertThat(repeats).contains("Title of war 1").anyMatch(text -> text.startsWith("TITLE OF WAR"));
@@ -77,7 +76,7 @@ class SyntheticArticlesTest {
                 .map(host -> article(host.id(), "", host.title(), host.paragraphs()))
                 .toList();
         assertThat(SyntheticArticles.make(new SplicingPool(nameless, nameless, List.of(), TITLES), 300, 1).stream()
-                        .filter(row -> row.kind().equals(SyntheticArticles.REPEAT))
+                        .filter(row -> row.kind().equals(Kinds.REPEAT))
                         .map(Example::text))
                 .isNotEmpty()
                 .noneMatch(text -> text.matches(".*[-|–] *"));

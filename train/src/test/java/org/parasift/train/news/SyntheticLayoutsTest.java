@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.examples.Kinds;
 
 class SyntheticLayoutsTest {
     private static final List<String> TITLES = List.of("A headline of nobody's story", "Another one, just as foreign");
@@ -42,7 +43,7 @@ class SyntheticLayoutsTest {
                 assertThat(row.label()).isEqualTo(NewsData.SPAM);
             }
             if (row.label().equals(NewsData.SPAM) && row.text().contains("paragraph")) {
-                assertThat(row.kind()).isEqualTo(SyntheticArticles.BLURB);
+                assertThat(row.kind()).isEqualTo(Kinds.BLURB);
             }
         });
     }

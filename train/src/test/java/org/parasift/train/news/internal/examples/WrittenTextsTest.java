@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.NewsData;
+import org.parasift.train.news.NewsFolds;
 
 class WrittenTextsTest {
     private static final Path LABELS = Path.of(System.getProperty("parasift.root", ".."), "train", "labels");
@@ -34,9 +36,10 @@ class WrittenTextsTest {
         for (int fold = 0; fold < folds.folds(); fold++) {
             NewsData heldOut = data.with(List.of(), folds.pages(fold), List.of(), List.of());
             for (WrittenTexts kind : WrittenTexts.values()) {
-                assertThat(WrittenTexts.in(heldOut, kind))
+                assertThat(WrittenTexts.in(heldOut.pages(), kind))
                         .isNotEmpty()
-                        .doesNotContainAnyElementsOf(WrittenTexts.in(folds.train(fold), kind));
+                        .doesNotContainAnyElementsOf(
+                                WrittenTexts.in(folds.train(fold).pages(), kind));
             }
         }
     }

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.examples;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +20,7 @@ import org.parasift.train.corpus.Sure;
  * <p>The paragraphs become rows of pseudo-sites. Cross-validation by site then holds them out like real text, so the second
  * stage learns how far to trust the text scores on wording that they have not seen.
  */
-enum WrittenTexts {
+public enum WrittenTexts {
     APPEALS(true),
     ABOUT(true),
     BIOGRAPHIES(true),
@@ -42,7 +42,7 @@ enum WrittenTexts {
     /** The subfolder of the label folder that holds the files. */
     static final String FOLDER = "synthetic";
 
-    private static final String ID = NewsData.WEB_PAGE + "written:";
+    private static final String ID = NewsExamples.WEB_PAGE + "written:";
     private static final int SITES = 20;
 
     private final boolean spam;
@@ -52,7 +52,7 @@ enum WrittenTexts {
     }
 
     /** Reads the file of each kind from a label folder, and records their hashes. */
-    static List<Example> read(Path labels, Map<String, String> hashes) throws IOException {
+    public static List<Example> read(Path labels, Map<String, String> hashes) throws IOException {
         List<Example> rows = new ArrayList<>();
         for (WrittenTexts kind : values()) {
             String name = kind.name().toLowerCase(Locale.ROOT) + ".txt";
@@ -67,18 +67,18 @@ enum WrittenTexts {
     }
 
     private Example row(String text, int number) {
-        String label = spam ? NewsData.SPAM : NewsData.ON_TOPIC;
+        String label = spam ? NewsExamples.SPAM : NewsExamples.ON_TOPIC;
         return new Example(Article.of(ID + number, List.of(text)), 0, label, name(), Sure.YES, ID + number % SITES, 0);
     }
 
-    static boolean isWritten(Example row) {
+    public static boolean isWritten(Example row) {
         return row.article().id().startsWith(ID);
     }
 
-    /** Returns the paragraphs of some kinds that are part of the data, with their placeholders. */
-    static List<String> in(NewsData data, WrittenTexts... kinds) {
+    /** Returns the paragraphs of some kinds that are among the rows, with their placeholders. */
+    public static List<String> in(List<Example> rows, WrittenTexts... kinds) {
         List<WrittenTexts> wanted = List.of(kinds);
-        return data.pages().stream()
+        return rows.stream()
                 .filter(row -> isWritten(row) && wanted.contains(valueOf(row.kind())))
                 .map(Example::text)
                 .toList();

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.examples;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,22 +12,22 @@ import org.parasift.train.io.Resources;
  * The model-written templates in {@code layouts.txt}. Each line has a list name and phrases, separated by bars; lines with the same
  * name form one list. In a phrase, <code>{name}</code> stands for a phrase of that list and <code>{a/b}</code> for one alternative.
  */
-final class Phrases {
+public final class Phrases {
     private static final Map<String, List<String>> LISTS = read();
 
     private Phrases() {}
 
-    static List<String> list(String name) {
+    public static List<String> list(String name) {
         return Objects.requireNonNull(LISTS.get(name), name);
     }
 
     /** Draws a phrase from a list and fills in its placeholders. */
-    static String draw(String name, SplittableRandom random) {
+    public static String draw(String name, SplittableRandom random) {
         List<String> list = name.contains("/") ? List.of(name.split("/", -1)) : list(name);
         return fill(list.get(random.nextInt(list.size())), random);
     }
 
-    static String fill(String template, SplittableRandom random) {
+    public static String fill(String template, SplittableRandom random) {
         StringBuilder phrase = new StringBuilder(template);
         for (int open = phrase.indexOf("{"); open >= 0; open = phrase.indexOf("{", open)) {
             int close = phrase.indexOf("}", open);

@@ -1,0 +1,24 @@
+package org.parasift.train.news.internal.examples;
+
+/** The kinds of generated rows that a trainer selects or weights. */
+public final class Kinds {
+    /** A paragraph from another story. */
+    public static final String BLURB = "blurb";
+
+    /** Another story's headline. */
+    public static final String TEASER = "teaser";
+
+    /** A repeat of earlier text. */
+    public static final String REPEAT = "repeat";
+
+    /** The article's own headline. */
+    public static final String TITLE = "title";
+
+    /** A line in a reader comment section. */
+    public static final String COMMENT = "comment";
+
+    /** A line in a footer, an author box, an appeal or a legal notice. */
+    public static final String NOTICE = "notice";
+
+    private Kinds() {}
+}
