@@ -19,6 +19,8 @@ import org.parasift.train.internal.settings.VariantTrainer;
 /**
  * Trains the built-in model. Cross-validation by site provides the training rows of the second stage and the predictions from which
  * calibration and thresholds are learned. The same data, settings and seed give the same model at any thread count.
+ *
+ * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
 public final class BuiltInTraining {
     /** The manifest key under which the models of {@link #models} record their {@link #fingerprint}. */

@@ -16,10 +16,18 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.fit.TreeFitter;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.builtin.ContextTable;
+import org.parasift.train.news.internal.builtin.SyntheticDamage;
+import org.parasift.train.news.internal.builtin.SyntheticLayouts;
+import org.parasift.train.news.internal.builtin.SyntheticPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
-/** Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site. */
+/**
+ * Trains the second stage by stacking. Each row's first-stage scores come from a model trained without its site.
+ *
+ * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
+ */
 public final class ContextTraining {
     /** The kinds of spam that are spam in any article. */
     private static final Set<String> SITE_LINES = Set.of("promo", "furniture");
@@ -136,8 +144,8 @@ public final class ContextTraining {
 
     private Fitted fit(int without) {
         return new Fitted(
-                fit(without, table -> table.siteSpam, "second-stage.boilerplate"),
-                fit(without, table -> table.foreignProse, "second-stage.unrelated"));
+                fit(without, ContextTable::siteSpam, "second-stage.boilerplate"),
+                fit(without, ContextTable::foreignProse, "second-stage.unrelated"));
     }
 
     private Trees fit(int without, Function<ContextTable, ColumnTable> part, String ensemble) {
@@ -168,16 +176,29 @@ public final class ContextTraining {
 
         int layouts = settings.integer("second-stage.layout-count");
         double layoutWeight = settings.number("second-stage.layout-weight");
-        table.add(SyntheticLayouts.make(pool, siteLines, layouts, own), row -> layoutWeight);
+        table.add(SyntheticLayouts.make(layoutSources(pool, siteLines), layouts, own), row -> layoutWeight);
 
         NewsData withTitles = all.with(held.labelled(), held.pages(), all.raw(), titles);
         int damaged = settings.integer("second-stage.damage.count");
         table.add(
-                SyntheticDamage.make(withTitles, damaged, settings, own), row -> SyntheticDamage.weight(row, settings));
+                SyntheticDamage.make(withTitles.sourceTexts(), damaged, settings, own),
+                row -> SyntheticDamage.weight(row, settings));
 
         int pages = settings.integer("second-stage.page-count");
         table.addPages(
-                SyntheticPages.make(withTitles.withoutWebPages(), pages, own),
+                SyntheticPages.make(withTitles.withoutWebPages().sourceTexts(), pages, own),
                 settings.number("second-stage.page-weight"));
+    }
+
+    private static SyntheticLayouts.Sources layoutSources(SplicingPool pool, List<String> siteLines) {
+        return new SyntheticLayouts.Sources(
+                stories(pool.hosts()), stories(pool.alike()), stories(pool.others()), pool.titles(), siteLines);
+    }
+
+    private static List<SyntheticLayouts.Story> stories(List<SplicingArticle> articles) {
+        return articles.stream()
+                .map(one -> new SyntheticLayouts.Story(
+                        one.site(), one.title(), one.beginning(one.paragraphs().size())))
+                .toList();
     }
 }

@@ -20,9 +20,14 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.eval.Evaluation;
 import org.parasift.train.eval.Prediction;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.builtin.SyntheticDamage;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
-/** The named sets of rows on which the built-in model's metrics are reported. None was selected for its content. */
+/**
+ * The named sets of rows on which the built-in model's metrics are reported. None was selected for its content.
+ *
+ * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
+ */
 public record HeldOutSets(Map<String, List<Example>> sets) {
     private static final int UNUSUAL = 400;
 
@@ -65,8 +70,8 @@ public record HeldOutSets(Map<String, List<Example>> sets) {
     public static List<Example> unusual(NewsFolds folds, int fold, List<String> foreign, long seed) {
         NewsData all = folds.data();
         NewsData held = all.with(folds.labelled(fold), folds.pages(fold), all.raw(), all.headlines());
-        List<Example> rows =
-                new ArrayList<>(SyntheticDamage.make(held, UNUSUAL, Settings.defaults(), -1 - seed - fold));
+        List<Example> rows = new ArrayList<>(
+                SyntheticDamage.make(held.sourceTexts(), UNUSUAL, Settings.defaults(), -1 - seed - fold));
         SplittableRandom random = new SplittableRandom(seed + fold);
         Example.byArticle(folds.labelled(fold)).values().stream()
                 .limit(UNUSUAL / 4)

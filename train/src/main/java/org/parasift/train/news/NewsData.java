@@ -17,6 +17,7 @@ import org.parasift.text.MarkdownText;
 import org.parasift.train.corpus.Clusters;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SourceTexts;
 
 /**
  * The training data of a news model.
@@ -86,6 +87,13 @@ public record NewsData(
     /** Returns the rows of the labelled articles, then those of the pages. */
     List<Example> rows() {
         return Stream.concat(labelled.stream(), pages.stream()).toList();
+    }
+
+    /** Returns the texts that generators use. The titles are those of the unlabelled articles. */
+    SourceTexts sourceTexts() {
+        Map<String, String> titles = new HashMap<>();
+        raw.forEach(one -> titles.put(one.article().id(), one.title()));
+        return new SourceTexts(labelled, pages, titles, headlines);
     }
 
     /** Returns a copy without the given sites. */

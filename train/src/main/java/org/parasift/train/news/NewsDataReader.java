@@ -24,6 +24,7 @@ import org.parasift.train.corpus.SubjectTable;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.WebPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
@@ -32,6 +33,8 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * articles-other.csv}, {@code pages-train.csv}, {@code headlines.csv}, {@code articles-raw.jsonl.gz}, {@code
  * fresh-articles.csv}, {@code fresh-pages.csv} and the web pages in {@code html/}, and the {@link RecentArticles} if
  * they are labelled. Label files refer to its paragraphs by article ID and index.
+ *
+ * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
 public final class NewsDataReader {
     private static final List<ArticleSubject> SUBJECTS =
@@ -42,9 +45,6 @@ public final class NewsDataReader {
 
     /** The label file whose rows replace labels in the data folder's own files. */
     private static final String REVISED = "revised.csv";
-
-    static final List<String> WEB_PAGES =
-            List.of("html/html-dev.jsonl.xz", "html/html-extra.jsonl.xz", "html/html-more.jsonl.xz");
 
     private final TreeMap<String, String> hashes = new TreeMap<>();
 
@@ -97,7 +97,7 @@ public final class NewsDataReader {
         // Labels of a label file replace those that the collection gives the same page.
         pages.stream().filter(row -> !chosen.contains(row.article().id())).forEach(pagesRead::add);
         pagesRead.addAll(fresh(folder.resolve("fresh-pages.csv")));
-        for (String name : WEB_PAGES) {
+        for (String name : WebPages.FILES) {
             pagesRead.addAll(englishWebPages(folder.resolve(name)));
         }
         if (labelFiles.topicFolder().isPresent()) {

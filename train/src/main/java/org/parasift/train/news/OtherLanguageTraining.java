@@ -18,6 +18,11 @@ import org.parasift.text.ParagraphSplitter;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.BlockTraining;
+import org.parasift.train.news.internal.builtin.LanguageText;
+import org.parasift.train.news.internal.builtin.OtherLanguageData;
+import org.parasift.train.news.internal.builtin.SyntheticDamage;
+import org.parasift.train.news.internal.builtin.SyntheticScrapes;
+import org.parasift.train.news.internal.builtin.WordingTraining;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
@@ -25,6 +30,8 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * Trains the model for plain text and Markdown in languages other than English. Its trees read the layout of lines
  * and one score for their wording. They also learn from the much larger English data, most of it with the letters
  * scrambled, as in a language whose wording is unknown.
+ *
+ * <p>Serves only the built-in model and its benchmarks. Use {@link NewsPreset} to train on your own articles.
  */
 public final class OtherLanguageTraining {
     /** The language of a scraped article whose record does not name one. */
@@ -69,7 +76,9 @@ public final class OtherLanguageTraining {
 
     OtherLanguageTraining(Path folder, LabelFiles labels, NewsData english, Settings settings) throws IOException {
         this.settings = settings;
-        data = OtherLanguageData.read(folder, labels, settings);
+        RecentArticles recent = RecentArticles.read(folder, labels);
+        data = OtherLanguageData.read(
+                folder, labels.topicFolder(), recent.otherLanguages(), recent.testSites(), settings);
         random = new SplittableRandom(settings.seed());
         addOtherLanguages();
         addSyntheticScrapes();
@@ -129,7 +138,8 @@ public final class OtherLanguageTraining {
         int count = settings.integer("other-languages.english.synthetic-count");
         int briefInterval = settings.integer("other-languages.english.brief-interval");
         double weight = settings.number("other-languages.english.synthetic-weight");
-        for (List<Example> rows : articles(SyntheticDamage.stories(english, count, briefInterval, settings.seed()))) {
+        for (List<Example> rows :
+                articles(SyntheticDamage.stories(english.sourceTexts(), count, briefInterval, settings.seed()))) {
             addEnglish(new LanguageText(ENGLISH, false, rows), weight);
         }
     }
@@ -168,7 +178,7 @@ public final class OtherLanguageTraining {
         plainEnglish.forEach(text -> wording.addArticle(text.rows()));
         data.written().stream()
                 .filter(line -> languages.test(line.language()))
-                .forEach(line -> wording.addLine(line.text(), line.kind().spam));
+                .forEach(line -> wording.addLine(line.text(), line.paragraph().spam()));
         data.wordingSentences().forEach(sentence -> wording.addLine(sentence, false));
         return wording.fit();
     }

@@ -11,6 +11,8 @@ import org.parasift.classify.Model;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.builtin.Stage;
+import org.parasift.train.news.internal.builtin.StageCodecs;
 
 /**
  * Trains the word vectors and both stages of the paragraph model. An earlier stage is loaded or computed only if the
@@ -29,6 +31,11 @@ record ParagraphStages(
         StageCache cache,
         int threads,
         Consumer<String> progress) {
+
+    private static final Codec<UnsupervisedKnowledge> WORD_VECTORS_CODEC = StageCodecs.through(
+            known -> List.of(StageCodecs.EMPTY.with(known.growing()), StageCodecs.EMPTY.with(known.serving())),
+            models -> new UnsupervisedKnowledge(
+                    models.get(0).knowledge(), models.get(1).knowledge()));
 
     /** Returns uncalibrated models with both stages. */
     List<Model> secondStage() throws IOException {
@@ -62,7 +69,7 @@ record ParagraphStages(
                 cache,
                 settings,
                 inputs,
-                StageCodecs.WORD_VECTORS,
+                WORD_VECTORS_CODEC,
                 own -> UnsupervisedKnowledge.learn(folds.data(), recipe, own));
     }
 

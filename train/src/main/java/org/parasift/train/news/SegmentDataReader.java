@@ -16,6 +16,7 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.markup.JsonLines;
+import org.parasift.train.news.internal.builtin.WebPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.WrittenTexts;
@@ -98,7 +99,7 @@ final class SegmentDataReader {
 
     private static List<LabelledLines> brokenPages(Path folder, Set<String> testSites) throws IOException {
         List<JsonNode> records = new ArrayList<>();
-        for (String name : NewsDataReader.WEB_PAGES) {
+        for (String name : WebPages.FILES) {
             JsonLines.read(folder.resolve(name), List.of(), new HashMap<>(), (page, line) -> records.add(page));
         }
         return records.parallelStream()

@@ -12,6 +12,7 @@ import org.parasift.classify.Model;
 import org.parasift.train.internal.cache.Codec;
 import org.parasift.train.internal.cache.StageCache;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.builtin.Stage;
 
 /**
  * Cross-validates variants of the paragraph model on fixed folds. A variant that changes only features or trees reuses

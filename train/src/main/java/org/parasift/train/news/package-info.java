@@ -8,8 +8,11 @@
  * <p>{@link org.parasift.train.news.BuiltInTraining} is the whole job for the built-in model, {@link
  * org.parasift.train.news.NewsPreset} that for a user's own articles: both hold parts of the data out ({@link
  * org.parasift.train.news.CrossValidation}) and learn calibration and thresholds from them ({@link
- * org.parasift.train.news.NewsDecisions}). {@code Stage} lists the cached steps of the built-in model, and {@code
- * BuiltInStages} runs them. Their hyperparameters are in the settings file of {@code org.parasift.train.internal.settings}.
+ * org.parasift.train.news.NewsDecisions}).
+ *
+ * <p>Only the built-in model needs {@code BuiltInStages}, which runs its cached steps with {@code ParagraphStages}, and
+ * the training data of {@code org.parasift.train.news.internal.builtin}. Its hyperparameters are in the settings file of
+ * {@code org.parasift.train.internal.settings}.
  */
 @NullMarked
 package org.parasift.train.news;

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.InputException;
+import org.parasift.train.news.internal.builtin.WebPages;
 import org.parasift.train.news.internal.examples.NewsExamples;
 
 class NewsDataReaderTest {
@@ -41,7 +42,7 @@ class NewsDataReaderTest {
         Files.writeString(folder.resolve("fresh-articles.csv"), fresh);
         Files.writeString(folder.resolve("fresh-pages.csv"), fresh);
         Files.createDirectory(folder.resolve("html"));
-        for (String pages : NewsDataReader.WEB_PAGES) {
+        for (String pages : WebPages.FILES) {
             Files.writeString(folder.resolve(pages), "");
         }
         raw("{\"id\":\"r\",\"site\":\"c.com\",\"topic\":\"china\",\"title\":\"T\",\"text\":\"One.\\nTwo.\"}\n");

@@ -40,7 +40,7 @@ public enum WrittenTexts {
     HEADLINES(false);
 
     /** The subfolder of the label folder that holds the files. */
-    static final String FOLDER = "synthetic";
+    private static final String FOLDER = "synthetic";
 
     private static final String ID = NewsExamples.WEB_PAGE + "written:";
     private static final int SITES = 20;

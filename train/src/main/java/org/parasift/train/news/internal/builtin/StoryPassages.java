@@ -1,6 +1,6 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
-import static org.parasift.train.news.DraftArticle.focus;
+import static org.parasift.train.news.internal.builtin.DraftArticle.focus;
 import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
 import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 

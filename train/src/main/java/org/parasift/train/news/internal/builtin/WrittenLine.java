@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,8 +11,8 @@ import org.parasift.train.corpus.InputException;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** A model-written line in a language other than English: boilerplate, or story text that resembles it. */
-record WrittenLine(String language, Kind kind, String text) {
-    enum Kind {
+public record WrittenLine(String language, Kind kind, String text) {
+    public enum Kind {
         BYLINE(true),
         FURNITURE(true),
         PROMO(true),
@@ -49,7 +49,7 @@ record WrittenLine(String language, Kind kind, String text) {
         return lines;
     }
 
-    SyntheticParagraph paragraph() {
+    public SyntheticParagraph paragraph() {
         return kind.spam ? SyntheticParagraph.spam(text) : SyntheticParagraph.own(text);
     }
 }

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
@@ -17,32 +17,59 @@ import org.parasift.train.news.internal.examples.SyntheticParagraph;
  * Generates articles in rare layouts: lists of unseen names, digests by country, timelines, interviews, live blogs,
  * press database exports, and boilerplate in mid-story. Deterministic.
  */
-final class SyntheticLayouts {
+public final class SyntheticLayouts {
     private static final String PREFIX = "layout-";
     private static final int LONGEST = 25;
 
     private static final List<String> ENDS =
             List.of("", "", "", "n", "v", "k", "r", "sky", "ov", "ian", "ez", "bad", "shvili", "enko", "d", "m");
 
-    private final SplicingPool pool;
-    private final List<String> siteLines;
+    private final Sources pool;
     private final SplittableRandom random;
     /** The article that is being made. */
     private final List<SyntheticParagraph> parts = new ArrayList<>();
 
-    private SyntheticLayouts(SplicingPool pool, List<String> siteLines, long seed) {
+    /** A real article. Only the paragraphs of its own prose are sure. The site and title are empty if unknown. */
+    public record Story(String site, String title, List<SyntheticParagraph> paragraphs) {
+        public Story {
+            paragraphs = List.copyOf(paragraphs);
+        }
+    }
+
+    /**
+     * The texts that fill the layouts.
+     *
+     * @param hosts the stories to lay out
+     * @param alike stories on the same topic
+     * @param others stories on other topics
+     * @param titles the headlines of teasers
+     * @param siteLines lines that are spam in any article
+     */
+    public record Sources(
+            List<Story> hosts, List<Story> alike, List<Story> others, List<String> titles, List<String> siteLines) {
+        public Sources {
+            hosts = List.copyOf(hosts);
+            alike = List.copyOf(alike);
+            others = List.copyOf(others);
+            titles = List.copyOf(titles);
+            siteLines = List.copyOf(siteLines);
+        }
+    }
+
+    private SyntheticLayouts(Sources pool, long seed) {
         this.pool = pool;
-        this.siteLines = siteLines;
         this.random = new SplittableRandom(seed);
     }
 
-    /** Returns the rows of articles named {@code layout-i}; {@code siteLines} are lines that are spam in any article. */
-    static List<Example> make(SplicingPool pool, List<String> siteLines, int articles, long seed) {
+    /** Returns the rows of articles named {@code layout-i}. */
+    public static List<Example> make(Sources pool, int articles, long seed) {
         List<Example> rows = new ArrayList<>();
-        if (pool.hosts().isEmpty() || pool.titles().isEmpty() || siteLines.isEmpty()) {
+        if (pool.hosts().isEmpty()
+                || pool.titles().isEmpty()
+                || pool.siteLines().isEmpty()) {
             return rows;
         }
-        SyntheticLayouts maker = new SyntheticLayouts(pool, siteLines, seed);
+        SyntheticLayouts maker = new SyntheticLayouts(pool, seed);
         for (int i = 0; i < articles; i++) {
             rows.addAll(maker.article(PREFIX + i));
         }
@@ -50,7 +77,7 @@ final class SyntheticLayouts {
     }
 
     private List<Example> article(String id) {
-        SplicingArticle host = pick(pool.hosts());
+        Story host = pick(pool.hosts());
         parts.clear();
         switch (random.nextInt(10)) {
             case 0, 1 -> withNames(host);
@@ -74,14 +101,14 @@ final class SyntheticLayouts {
     }
 
     /** The beginning of an article, mostly below its title. */
-    private void story(SplicingArticle host, int most) {
-        if (!host.title().isEmpty() && !host.paragraphs().get(0).equals(host.title()) && random.nextInt(4) > 0) {
+    private void story(Story host, int most) {
+        if (!host.title().isEmpty() && !host.paragraphs().get(0).text().equals(host.title()) && random.nextInt(4) > 0) {
             own(host.title());
         }
-        parts.addAll(host.beginning(Math.min(host.paragraphs().size(), 3 + random.nextInt(most))));
+        parts.addAll(host.paragraphs().subList(0, Math.min(host.paragraphs().size(), 3 + random.nextInt(most))));
     }
 
-    private void withNames(SplicingArticle host) {
+    private void withNames(Story host) {
         story(host, 12);
         List<SyntheticParagraph> list = new ArrayList<>();
         int lists = 1 + random.nextInt(2);
@@ -113,7 +140,7 @@ final class SyntheticLayouts {
     }
 
     /** Divides a story into sections with headings. */
-    private void inPieces(SplicingArticle host, Supplier<String> heading) {
+    private void inPieces(Story host, Supplier<String> heading) {
         if (!host.title().isEmpty()) {
             own(host.title());
         }
@@ -130,7 +157,7 @@ final class SyntheticLayouts {
         }
     }
 
-    private void answers(SplicingArticle host) {
+    private void answers(Story host) {
         story(host, 2);
         String[] marks = pick(List.of("Q: |A: ", "Question: |Answer: ", "|", "Q. |A. ", "|A: "))
                 .split("\\|", -1);
@@ -147,7 +174,7 @@ final class SyntheticLayouts {
         int entries = 3 + random.nextInt(6);
         for (int i = 1; i <= entries; i++) {
             site(time.replace("%d", Integer.toString(i + random.nextInt(2))));
-            SplicingArticle story = pick(pool.hosts());
+            Story story = pick(pool.hosts());
             if (!story.title().isEmpty()) {
                 own(story.title());
             }
@@ -159,7 +186,7 @@ final class SyntheticLayouts {
     }
 
     /** Surrounds an article with the fields of a press database export. */
-    private void export(SplicingArticle host) {
+    private void export(Story host) {
         int words = 150 + random.nextInt(900);
         String title = host.title().isEmpty() ? phrase("countries") + " agrees to new talks" : host.title();
         boolean nexis = random.nextBoolean();
@@ -186,7 +213,7 @@ final class SyntheticLayouts {
     }
 
     /** A story with a line for each sentence. */
-    private void sentences(SplicingArticle host) {
+    private void sentences(Story host) {
         for (String paragraph : proseOf(host)) {
             if (parts.size() < 2 * LONGEST) {
                 Prose.sentences(paragraph).forEach(this::own);
@@ -204,7 +231,7 @@ final class SyntheticLayouts {
             switch (random.nextInt(5)) {
                 case 0 -> parts.add(at, spam(phrase("appeals").replace("%s", phrase("letter")), "promo"));
                 case 1 -> parts.add(at, teaser(pick(pool.titles())));
-                default -> parts.add(at, spam(pick(siteLines)));
+                default -> parts.add(at, spam(pick(pool.siteLines())));
             }
         }
         if (random.nextInt(8) == 0) {
@@ -224,7 +251,7 @@ final class SyntheticLayouts {
     /** Appends boilerplate to the story. */
     private void end() {
         for (int lines = 1 + random.nextInt(6); lines > 0; lines--) {
-            parts.add(random.nextInt(3) == 0 ? teaser(pick(pool.titles())) : spam(pick(siteLines)));
+            parts.add(random.nextInt(3) == 0 ? teaser(pick(pool.titles())) : spam(pick(pool.siteLines())));
         }
     }
 
@@ -237,7 +264,7 @@ final class SyntheticLayouts {
         boolean withProse = random.nextInt(3) > 0;
         int under = random.nextInt(4);
         for (int stories = 3 + random.nextInt(8); stories > 0; stories--) {
-            SplicingArticle story = pick(alike ? pool.hosts() : pool.others());
+            Story story = pick(alike ? pool.hosts() : pool.others());
             parts.add(teaser(story.title().isEmpty() ? pick(pool.titles()) : story.title()));
             List<String> prose = proseOf(story);
             if (withProse && !prose.isEmpty()) {
@@ -251,7 +278,7 @@ final class SyntheticLayouts {
         }
     }
 
-    private void prose(SplicingArticle story, int most) {
+    private void prose(Story story, int most) {
         List<String> prose = proseOf(story);
         prose.stream().limit(most).forEach(this::own);
         if (prose.isEmpty()) {
@@ -259,9 +286,10 @@ final class SyntheticLayouts {
         }
     }
 
-    private static List<String> proseOf(SplicingArticle story) {
-        return story.prose(SplicingArticle.PROSE_WORDS).stream()
-                .map(story.paragraphs()::get)
+    private static List<String> proseOf(Story story) {
+        return story.paragraphs().stream()
+                .filter(SyntheticParagraph::sure)
+                .map(SyntheticParagraph::text)
                 .toList();
     }
 

@@ -1,20 +1,20 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
-import static org.parasift.train.news.DraftArticle.ADDED;
-import static org.parasift.train.news.DraftArticle.FOCUS;
-import static org.parasift.train.news.DraftArticle.NOTICE;
-import static org.parasift.train.news.DraftArticle.added;
-import static org.parasift.train.news.DraftArticle.focus;
+import static org.parasift.train.news.internal.builtin.DraftArticle.ADDED;
+import static org.parasift.train.news.internal.builtin.DraftArticle.FOCUS;
+import static org.parasift.train.news.internal.builtin.DraftArticle.NOTICE;
+import static org.parasift.train.news.internal.builtin.DraftArticle.added;
+import static org.parasift.train.news.internal.builtin.DraftArticle.focus;
 import static org.parasift.train.news.internal.examples.SyntheticParagraph.own;
 import static org.parasift.train.news.internal.examples.SyntheticParagraph.spam;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
@@ -22,22 +22,22 @@ import org.parasift.train.news.internal.examples.WrittenTexts;
  * Generates training articles by applying one of {@link StoryDefects} or {@link AddedBoilerplate} to a labelled article. It also
  * generates news briefs. The same data and seed give the same rows.
  */
-final class SyntheticDamage extends DraftEditor {
+public final class SyntheticDamage extends DraftEditor {
     /** The articles' own headlines, by ID. */
-    private final Map<String, String> headlines = new HashMap<>();
+    private final Map<String, String> headlines;
 
     private final StoryDefects story;
     private final AddedBoilerplate boilerplate;
 
-    private SyntheticDamage(NewsData data, long seed) {
+    private SyntheticDamage(SourceTexts data, long seed) {
         super(new DraftArticle(data, seed));
-        data.raw().forEach(raw -> headlines.put(raw.article().id(), raw.title()));
+        headlines = data.titles();
         story = new StoryDefects(draft);
         boilerplate = new AddedBoilerplate(draft);
     }
 
     /** Generates at least {@code count} articles, or none if the data has no usable article, headline or boilerplate. */
-    static List<Example> make(NewsData data, int count, Settings settings, long seed) {
+    public static List<Example> make(SourceTexts data, int count, Settings settings, long seed) {
         int briefInterval = settings.integer("second-stage.damage.brief-interval");
         int passageInterval = settings.integer("second-stage.damage.passage-interval");
         int lineInterval = settings.integer("second-stage.damage.single-line-interval");
@@ -60,7 +60,7 @@ final class SyntheticDamage extends DraftEditor {
     }
 
     /** Generates only the articles that show unusual story text, for a model that does not read words. */
-    static List<Example> stories(NewsData data, int count, int briefInterval, long seed) {
+    public static List<Example> stories(SourceTexts data, int count, int briefInterval, long seed) {
         SyntheticDamage maker = new SyntheticDamage(data, seed);
         List<Example> rows = new ArrayList<>();
         for (int i = 0; i < count && maker.canGenerate(); i++) {
@@ -74,7 +74,7 @@ final class SyntheticDamage extends DraftEditor {
     }
 
     /** Returns a row's training weight. Added blocks count less, because some of their lines are ambiguous. */
-    static double weight(Example row, Settings settings) {
+    public static double weight(Example row, Settings settings) {
         return switch (row.kind()) {
             case FOCUS -> settings.number("second-stage.damage.defect-weight");
             case NOTICE -> settings.number("second-stage.damage.notice-weight");

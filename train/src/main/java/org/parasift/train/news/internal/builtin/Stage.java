@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.io.IOException;
 import java.util.List;
@@ -14,7 +14,7 @@ import org.parasift.train.internal.settings.Settings;
  * A cached step in training the built-in model, with the sections of the settings that it depends on. A stage inherits the
  * sections of the stage whose result it uses. It receives no other settings, so none can be missing from its cache key.
  */
-enum Stage {
+public enum Stage {
     TOPIC_MODEL("seed", "topic"),
     LANGUAGE_IDENTIFIER("seed", "language-id"),
     DATA("data"),
@@ -29,7 +29,7 @@ enum Stage {
     private final List<String> sections;
 
     /** Computes a stage's result from its settings. */
-    interface Computation<T> {
+    public interface Computation<T> {
         T run(Settings settings) throws IOException;
     }
 
@@ -43,7 +43,7 @@ enum Stage {
     }
 
     /** Returns the settings that this stage may read. */
-    Settings select(Settings all) {
+    public Settings select(Settings all) {
         return all.only(sections);
     }
 
@@ -52,7 +52,8 @@ enum Stage {
      *
      * @param inputs what the result depends on apart from the settings and the code, such as the hashes of files
      */
-    <T> T run(StageCache cache, Settings all, Map<String, String> inputs, Codec<T> codec, Computation<T> computation)
+    public <T> T run(
+            StageCache cache, Settings all, Map<String, String> inputs, Codec<T> codec, Computation<T> computation)
             throws IOException {
         Settings own = select(all);
         Map<String, String> key = new TreeMap<>(inputs);

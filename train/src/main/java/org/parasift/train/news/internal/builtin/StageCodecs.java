@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.io.IOException;
 import java.util.EnumSet;
@@ -14,36 +14,23 @@ import org.parasift.features.Knowledge;
 import org.parasift.features.Weighting;
 import org.parasift.token.Tailoring;
 import org.parasift.train.internal.cache.Codec;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /** Stores the results of stages that are only parts of a model. Each is put into an otherwise empty model. */
-final class StageCodecs {
+public final class StageCodecs {
     /** A news model without trees, which can hold any part of a model. */
-    static final Model EMPTY = emptyModel();
+    public static final Model EMPTY = emptyModel();
 
-    static final Codec<Model> MODEL = through(List::of, models -> models.get(0));
+    public static final Codec<Model> MODEL = through(List::of, models -> models.get(0));
 
-    static final Codec<SortedMap<String, String>> HASHES =
+    public static final Codec<SortedMap<String, String>> HASHES =
             through(hashes -> List.of(EMPTY.withManifest(hashes)), models -> models.get(0)
                     .manifest());
 
-    static final Codec<UnsupervisedKnowledge> WORD_VECTORS = through(
-            known -> List.of(EMPTY.with(known.growing()), EMPTY.with(known.serving())),
-            models -> new UnsupervisedKnowledge(
-                    models.get(0).knowledge(), models.get(1).knowledge()));
-
     private StageCodecs() {}
 
-    private static Model emptyModel() {
-        FeatureFamily.Shape shape = new FeatureFamily.Shape();
-        Weighting counts = new Weighting(Weighting.Tf.COUNT, false, false);
-        FeatureRecipe recipe = new FeatureRecipe(EnumSet.noneOf(Tailoring.class), List.of(shape), counts);
-        List<String> columns =
-                shape.columns().stream().map(column -> column.name()).toList();
-        Trees none = Trees.builder(columns, new double[2]).build();
-        return Model.trees(recipe, NewsData.LABELS, Link.EITHER, none, Knowledge.NONE);
-    }
-
-    private static <T> Codec<T> through(Function<T, List<Model>> wrap, Function<List<Model>, T> unwrap) {
+    /** Returns a codec that stores a result as a list of models. */
+    public static <T> Codec<T> through(Function<T, List<Model>> wrap, Function<List<Model>, T> unwrap) {
         return new Codec<>() {
             @Override
             public List<byte[]> encode(T result) throws IOException {
@@ -55,5 +42,15 @@ final class StageCodecs {
                 return unwrap.apply(MODELS.decode(files));
             }
         };
+    }
+
+    private static Model emptyModel() {
+        FeatureFamily.Shape shape = new FeatureFamily.Shape();
+        Weighting counts = new Weighting(Weighting.Tf.COUNT, false, false);
+        FeatureRecipe recipe = new FeatureRecipe(EnumSet.noneOf(Tailoring.class), List.of(shape), counts);
+        List<String> columns =
+                shape.columns().stream().map(column -> column.name()).toList();
+        Trees none = Trees.builder(columns, new double[2]).build();
+        return Model.trees(recipe, NewsExamples.LABELS, Link.EITHER, none, Knowledge.NONE);
     }
 }

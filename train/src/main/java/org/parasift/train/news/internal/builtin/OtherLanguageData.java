@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -26,9 +26,9 @@ import org.parasift.train.markup.LabelledPage;
 import org.parasift.train.news.internal.examples.NewsExamples;
 
 /** Reads the training texts in languages other than English. None is from a site that results are reported on. */
-final class OtherLanguageData {
+public final class OtherLanguageData {
     /** Starts the manifest keys of the files' hashes. */
-    static final String HASH = "other-languages.sha256.";
+    public static final String HASH = "other-languages.sha256.";
 
     /** The subfolder of the label folder. Label folders of versions before 0.4.0 do not have it. */
     private static final String FOLDER = "languages";
@@ -56,12 +56,19 @@ final class OtherLanguageData {
         this.settings = settings;
     }
 
-    static OtherLanguageData read(Path data, LabelFiles labels, Settings settings) throws IOException {
+    /**
+     * Reads the texts of a data folder.
+     *
+     * @param labels the label folder; without it, no scraped articles or written lines are read
+     * @param recent the labelled recent articles in other languages
+     * @param recentTestSites the sites of the blind test set of recent articles
+     */
+    public static OtherLanguageData read(
+            Path data, Optional<Path> labels, List<Example> recent, Set<String> recentTestSites, Settings settings)
+            throws IOException {
         OtherLanguageData read = new OtherLanguageData(data, settings);
-        RecentArticles recent = RecentArticles.read(data, labels);
-        read.testSites.addAll(recent.testSites());
-        Optional<Path> folder =
-                labels.topicFolder().map(root -> root.resolve(FOLDER)).filter(Files::isDirectory);
+        read.testSites.addAll(recentTestSites);
+        Optional<Path> folder = labels.map(root -> root.resolve(FOLDER)).filter(Files::isDirectory);
         if (folder.isPresent()) {
             for (String site : Files.readAllLines(read.hashed(folder.get().resolve("test-sites.txt")))) {
                 read.testSites.add(NewsExamples.domain(site));
@@ -73,21 +80,21 @@ final class OtherLanguageData {
             read.written.addAll(WrittenLine.read(read.hashed(folder.get().resolve("written.txt"))));
             read.readSentences();
         }
-        read.addArticles(recent.otherLanguages());
+        read.addArticles(recent);
         return read;
     }
 
     /** Returns the labelled articles and pages. */
-    List<LanguageText> texts() {
+    public List<LanguageText> texts() {
         return List.copyOf(texts);
     }
 
-    List<WrittenLine> written() {
+    public List<WrittenLine> written() {
         return List.copyOf(written);
     }
 
     /** Returns ordinary sentences in many languages, so that no language as such looks like boilerplate. */
-    List<String> wordingSentences() {
+    public List<String> wordingSentences() {
         return List.copyOf(wordingSentences);
     }
 
@@ -96,22 +103,22 @@ final class OtherLanguageData {
         return otherSentences;
     }
 
-    /** Returns the entries of the model's manifest: the hashes of the files, except for those of {@link NewsData}. */
-    Map<String, String> manifest() {
+    /** Returns the entries of the model's manifest: the hashes of the files, except for those of {@code NewsData}. */
+    public Map<String, String> manifest() {
         Map<String, String> manifest = new TreeMap<>();
         hashes.forEach((file, hash) -> manifest.put(HASH + file, hash));
         return manifest;
     }
 
-    /** Returns whether this class, unlike {@link NewsDataReader}, reads the training file with a path in the data manifest. */
-    static boolean isOwnFile(String path) {
+    /** Returns whether this class, unlike {@code NewsDataReader}, reads the training file with a path in the data manifest. */
+    public static boolean isOwnFile(String path) {
         return path.contains(FOLDER + "/") || path.contains("html/dev-");
     }
 
     /** Adds the web pages, and returns the main text of each by ID. */
     private Map<String, String> readPages() throws IOException {
         Map<String, String> bodies = new HashMap<>();
-        for (String name : NewsDataReader.WEB_PAGES) {
+        for (String name : WebPages.FILES) {
             for (JsonNode page : LabelledPage.readLines(data.resolve(name), List.of(), json -> json)) {
                 String language = page.path("language").asText();
                 if (language.equals(LanguageDetector.ENGLISH)) {
@@ -130,7 +137,7 @@ final class OtherLanguageData {
 
     private void readScrapedArticles(Path folder, Map<String, String> bodies) throws IOException {
         readLabels(folder.resolve("text-multi.csv"), articles("languages/text-multi.jsonl.xz"));
-        readLabels(folder.resolve("text-news.csv"), articles(RecentArticles.FILE));
+        readLabels(folder.resolve("text-news.csv"), articles("text-news.jsonl.xz"));
         readLabels(folder.resolve("dev-trafilatura.csv"), articles("html/dev-trafilatura.jsonl.xz"));
         readLabels(folder.resolve("dev-readability.csv"), articles("html/dev-readability.jsonl.xz"));
         readLabels(folder.resolve("html-more.csv"), bodies);

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,7 +15,7 @@ import org.parasift.train.news.internal.examples.SyntheticParagraph;
  * Generates training articles in other languages by adding written lines or a list to the story of a labelled one. Each
  * language is used equally often, because the labelled boilerplate is mostly in a few.
  */
-final class SyntheticScrapes {
+public final class SyntheticScrapes {
     private static final int MAX_HOST_LINES = 15;
     private static final int MIN_HOST_LINES = 3;
     private static final int REPEAT_INTERVAL = 10;
@@ -29,7 +29,7 @@ final class SyntheticScrapes {
     /** A story only gets lines of its own fold, which its wording score has not seen either. */
     private record Pool(String language, int fold) {}
 
-    SyntheticScrapes(OtherLanguageData data, Settings settings) {
+    public SyntheticScrapes(OtherLanguageData data, Settings settings) {
         this.settings = settings;
         this.sentences = data.otherSentences();
         this.random = new SplittableRandom(settings.seed());
@@ -45,7 +45,7 @@ final class SyntheticScrapes {
     }
 
     /** Generates articles with written lines. */
-    List<LanguageText> withWrittenLines(int perLanguage) {
+    public List<LanguageText> withWrittenLines(int perLanguage) {
         List<LanguageText> texts = new ArrayList<>();
         hosts.forEach((language, own) -> {
             for (int i = 0; i < perLanguage; i++) {
@@ -114,7 +114,7 @@ final class SyntheticScrapes {
     }
 
     /** Generates articles with a list or table, which often ends the story. The host's boilerplate may follow it. */
-    List<LanguageText> withLists(int perLanguage) {
+    public List<LanguageText> withLists(int perLanguage) {
         List<LanguageText> texts = new ArrayList<>();
         for (List<LanguageText> own : hosts.values()) {
             for (int i = 0; i < perLanguage; i++) {
@@ -137,7 +137,7 @@ final class SyntheticScrapes {
      * Generates stories with a sub-heading and no boilerplate in about 200 languages. Otherwise prose in a script without spaces or full
      * stops, such as Tibetan, would look like nothing but a list of links.
      */
-    List<LanguageText> fromSentences(int perLanguage) {
+    public List<LanguageText> fromSentences(int perLanguage) {
         List<LanguageText> texts = new ArrayList<>();
         sentences.forEach((language, own) -> {
             for (int i = 0; i < perLanguage; i++) {

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.EnumMap;
 import java.util.List;
@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
 import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.WrittenTexts;
 
 /** Draws the paragraphs that {@link SyntheticDamage} adds to an article, from labelled rows and {@link WrittenTexts}. */
@@ -27,10 +29,10 @@ final class TextPool {
     private final SplittableRandom random;
     private String story = "";
 
-    TextPool(NewsData data, SplittableRandom random) {
+    TextPool(SourceTexts data, SplittableRandom random) {
         List<Example> spam = data.rows().stream()
                 .filter(row -> row.sure() == Sure.YES
-                        && NewsData.isSpam(row)
+                        && NewsExamples.isSpam(row)
                         && !row.text().contains("]("))
                 .toList();
         siteLines = texts(spam.stream().filter(row -> SITE_KINDS.contains(row.kind())), 1, 20);

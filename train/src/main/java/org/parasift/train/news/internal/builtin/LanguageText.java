@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -7,14 +7,14 @@ import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** A labelled text or whole page that trains the model for other languages, with one row per line. */
-record LanguageText(String language, boolean isPage, List<Example> rows) {
+public record LanguageText(String language, boolean isPage, List<Example> rows) {
     /** The language of a scraped article whose record does not name one. */
-    static final String UNNAMED = "scraped";
+    public static final String UNNAMED = "scraped";
 
     /** Returns the story with up to {@code margin} lines on each side. */
-    LanguageText around(int margin) {
+    public LanguageText around(int margin) {
         int[] story = IntStream.range(0, rows.size())
-                .filter(i -> rows.get(i).counts() && !NewsData.isSpam(rows.get(i)))
+                .filter(i -> rows.get(i).counts() && !NewsExamples.isSpam(rows.get(i)))
                 .toArray();
         if (story.length == 0) {
             return this;
@@ -24,15 +24,15 @@ record LanguageText(String language, boolean isPage, List<Example> rows) {
     }
 
     /** Returns whether the text was saved by a scraper or an extractor, rather than rendered from a page. */
-    boolean isScraped() {
+    public boolean isScraped() {
         return !rows.get(0).article().id().startsWith(NewsExamples.WEB_PAGE);
     }
 
-    String site() {
+    public String site() {
         return rows.get(0).site();
     }
 
-    LanguageText with(List<SyntheticParagraph> parts) {
+    public LanguageText with(List<SyntheticParagraph> parts) {
         return new LanguageText(
                 language, false, SyntheticParagraph.rows(rows.get(0).article().id(), parts, site()));
     }

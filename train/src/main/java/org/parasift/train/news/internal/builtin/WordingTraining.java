@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -13,12 +13,13 @@ import org.parasift.train.corpus.Sure;
 import org.parasift.train.fit.TextScoreFitter;
 import org.parasift.train.fit.TrainerSpec;
 import org.parasift.train.internal.settings.Settings;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * Trains the {@link WordingScore} of the model for other languages. The trees learn from out-of-fold scores, so that
  * they trust it only as far as it holds on unseen sites.
  */
-final class WordingTraining {
+public final class WordingTraining {
     /** The constant in the denominator of AdaGrad. */
     private static final double EPSILON = 1e-3;
 
@@ -28,14 +29,14 @@ final class WordingTraining {
     private final Set<String> seen = new HashSet<>();
 
     /** The score that is trained on all lines, and those that are trained without one fold each. */
-    record Scores(TextScores all, List<TextScores> heldOut) {
+    public record Scores(TextScores all, List<TextScores> heldOut) {
         /** Returns the score that has seen no line of a site. */
-        TextScores without(String site) {
+        public TextScores without(String site) {
             return heldOut.get(fold(site, heldOut.size()));
         }
     }
 
-    WordingTraining(Settings settings) {
+    public WordingTraining(Settings settings) {
         this.settings = settings;
     }
 
@@ -49,7 +50,7 @@ final class WordingTraining {
     }
 
     /** Adds the labelled lines of an article. A line counts once per site. */
-    void addArticle(List<Example> article) {
+    public void addArticle(List<Example> article) {
         for (Example row : article) {
             if (row.sure() == Sure.YES && seen.add(row.site() + '\n' + row.text())) {
                 rows.add(row);
@@ -58,12 +59,12 @@ final class WordingTraining {
         }
     }
 
-    void addLine(String text, boolean spam) {
-        rows.add(Example.ofText(text, text, spam ? NewsData.SPAM : NewsData.ON_TOPIC, ""));
+    public void addLine(String text, boolean spam) {
+        rows.add(Example.ofText(text, text, spam ? NewsExamples.SPAM : NewsExamples.ON_TOPIC, ""));
         folds.add(fold(text, settings));
     }
 
-    Scores fit() {
+    public Scores fit() {
         int candidates = settings.integer("other-languages.wording.candidate-count");
         float[] weights = new float[rows.size()];
         for (int r = 0; r < weights.length; r++) {
@@ -75,7 +76,7 @@ final class WordingTraining {
                 settings.number("other-languages.wording.learning-rate"),
                 EPSILON);
         TextScoreFitter fitter = TextScoreFitter.ofKeys(
-                "wording", NewsData.LABELS, rows, weights, WordingScore::keys, candidates, trainer);
+                "wording", NewsExamples.LABELS, rows, weights, WordingScore::keys, candidates, trainer);
         List<TextScores> heldOut = IntStream.range(0, settings.integer("other-languages.wording.folds"))
                 .mapToObj(fold -> without(fold, fitter))
                 .toList();

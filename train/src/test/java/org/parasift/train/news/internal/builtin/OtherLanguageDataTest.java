@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,11 +41,6 @@ class OtherLanguageDataTest {
         for (String name : List.of("text-news", "dev-readability", "html-more")) {
             write("labels/languages/" + name + ".csv", HEADER);
         }
-        for (String name : List.of("english", "other-languages", "test")) {
-            write("labels/recent/" + name + ".csv", HEADER);
-        }
-        write("labels/subjects.csv", "article,subject\n");
-        write("labels/topics.csv", "article,subject\n");
         write("labels/languages/text-multi.csv", HEADER + "a,0,on-topic,body,yes\nb,0,spam,promo,yes\n");
         write("labels/languages/dev-trafilatura.csv", HEADER + "p,0,on-topic,body,yes\n");
         write("labels/languages/test-sites.txt", "news.tested.example\n");
@@ -78,7 +75,11 @@ class OtherLanguageDataTest {
 
     private OtherLanguageData read() throws IOException {
         return OtherLanguageData.read(
-                folder.resolve("data"), LabelFiles.in(folder.resolve("labels")), Settings.defaults());
+                folder.resolve("data"),
+                Optional.of(folder.resolve("labels")),
+                List.of(),
+                Set.of(),
+                Settings.defaults());
     }
 
     private void write(String name, String text) throws IOException {

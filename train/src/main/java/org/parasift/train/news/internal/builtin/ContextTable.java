@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,18 +11,16 @@ import org.parasift.train.corpus.Example;
 import org.parasift.train.fit.ColumnTable;
 import org.parasift.train.internal.settings.Settings;
 import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
 
 /**
  * Holds the training rows of the second stage, in one table for boilerplate and one for text from unrelated articles. One
  * model gives all first-stage scores, so only articles that it was not trained on belong here.
  */
-final class ContextTable {
-    /** The rows that separate boilerplate from the story. */
-    final ColumnTable siteSpam;
+public final class ContextTable {
 
-    /** The rows that separate unrelated text from the story. */
-    final ColumnTable foreignProse;
-
+    private final ColumnTable siteSpam;
+    private final ColumnTable foreignProse;
     private final Settings settings;
     private final ContextRows context;
     private final int firstScore;
@@ -30,7 +28,7 @@ final class ContextTable {
     private final SplittableRandom random;
 
     /** Creates empty tables whose first-stage scores come from {@code first}. */
-    ContextTable(Model first, Settings settings, long seed) {
+    public ContextTable(Model first, Settings settings, long seed) {
         this.settings = settings;
         random = new SplittableRandom(seed);
         List<String> columns = first.secondColumns();
@@ -41,23 +39,33 @@ final class ContextTable {
         firstForeign = columns.indexOf(ContextRows.FIRST_FOREIGN_SCORE);
     }
 
+    /** Returns the rows that separate boilerplate from the story. */
+    public ColumnTable siteSpam() {
+        return siteSpam;
+    }
+
+    /** Returns the rows that separate unrelated text from the story. */
+    public ColumnTable foreignProse() {
+        return foreignProse;
+    }
+
     /** Adds labelled articles. */
-    void add(List<Example> rows, ToDoubleFunction<Example> weight) {
+    public void add(List<Example> rows, ToDoubleFunction<Example> weight) {
         add(rows, weight, settings.floatNumber("second-stage.unrelated.story-weight"), false);
     }
 
     /** Adds web pages, whose noisier labels count less for both scores. */
-    void addWebPages(List<Example> rows, ToDoubleFunction<Example> weight) {
+    public void addWebPages(List<Example> rows, ToDoubleFunction<Example> weight) {
         add(rows, weight, settings.floatNumber("second-stage.unrelated.web-story-weight"), false);
     }
 
     /** Adds articles with paragraphs of other stories in them. */
-    void addSpliced(List<Example> rows, double weight) {
+    public void addSpliced(List<Example> rows, double weight) {
         add(rows, row -> weight, settings.floatNumber("second-stage.unrelated.spliced-story-weight"), true);
     }
 
     /** Adds synthetic pages, for site spam only: much of a page's menu is about other stories. */
-    void addPages(List<Example> rows, double weight) {
+    public void addPages(List<Example> rows, double weight) {
         add(rows, row -> weight, 0, false);
     }
 
@@ -68,18 +76,18 @@ final class ContextTable {
         Sampling unrelated = sampling("second-stage.unrelated");
         for (List<Example> article : Example.byArticle(rows).values()) {
             List<Example> counted = article.stream().filter(Example::counts).toList();
-            long spamLines = counted.stream().filter(NewsData::isSpam).count();
+            long spamLines = counted.stream().filter(NewsExamples::isSpam).count();
             double spamPerStory = spamLines / (double) Math.max(1, counted.size() - spamLines);
             double balance = Math.max(1, Math.min(maxBalance, spamPerStory));
             context.open(article.get(0).article());
             // Joined lines are one training row, which is on-topic if any of them is.
             Map<Integer, Example> joined = new LinkedHashMap<>();
             for (Example row : counted) {
-                joined.merge(context.group(row.paragraph()), row, (old, next) -> NewsData.isSpam(old) ? next : old);
+                joined.merge(context.group(row.paragraph()), row, (old, next) -> NewsExamples.isSpam(old) ? next : old);
             }
             for (Example row : joined.values()) {
                 float[] numbers = context.row(row.paragraph());
-                boolean spam = NewsData.isSpam(row);
+                boolean spam = NewsExamples.isSpam(row);
                 float margin = spam ? numbers[firstScore] : -numbers[firstScore];
                 double balanced = weight.applyAsDouble(row) * (spam ? 1 : balance);
                 sample(siteSpam, numbers, spam, balanced, boilerplate.minWeight(margin));

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -7,8 +7,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.news.internal.examples.NewsExamples;
 import org.parasift.train.news.internal.examples.Phrases;
 import org.parasift.train.news.internal.examples.Prose;
+import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** The article that {@link SyntheticDamage} is building, with the texts and random numbers that its steps share. */
@@ -35,7 +37,7 @@ final class DraftArticle {
     final TextPool pool;
     final SplittableRandom random;
 
-    DraftArticle(NewsData data, long seed) {
+    DraftArticle(SourceTexts data, long seed) {
         articles = Example.byArticle(data.labelled()).values().stream()
                 .filter(rows -> rows.stream().filter(DraftArticle::isProse).count() >= 8)
                 .toList();
@@ -45,7 +47,7 @@ final class DraftArticle {
     }
 
     static boolean isProse(Example row) {
-        return row.sure() == Sure.YES && !NewsData.isSpam(row) && Prose.isProse(row.text(), 8);
+        return row.sure() == Sure.YES && !NewsExamples.isSpam(row) && Prose.isProse(row.text(), 8);
     }
 
     /** Copies an article up to a random paragraph of prose. Some copies have one short sentence per paragraph. */

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.parasift.train.corpus.Example;
+import org.parasift.train.news.internal.builtin.SyntheticLayouts.Sources;
+import org.parasift.train.news.internal.builtin.SyntheticLayouts.Story;
 import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 class SyntheticLayoutsTest {
     private static final List<String> TITLES = List.of("A headline of nobody's story", "Another one, just as foreign");
@@ -16,21 +20,20 @@ class SyntheticLayoutsTest {
 
     private static List<Example> layouts(long seed) {
         return SyntheticLayouts.make(
-                new SplicingPool(stories("war"), stories("treaty"), stories("song"), TITLES), SITE_LINES, 400, seed);
+                new Sources(stories("war"), stories("treaty"), stories("song"), TITLES, SITE_LINES), 400, seed);
     }
 
-    private static List<SplicingArticle> stories(String about) {
-        List<SplicingArticle> stories = new ArrayList<>();
+    private static List<Story> stories(String about) {
+        List<Story> stories = new ArrayList<>();
         for (int a = 0; a < 5; a++) {
-            List<String> paragraphs = new ArrayList<>();
+            List<SyntheticParagraph> paragraphs = new ArrayList<>();
             for (int p = 0; p < 8; p++) {
                 paragraphs.add(
-                        "The " + about + " of paragraph " + p + " in article " + a
-                                + " went on for a long time, said a person who knows of it. It did not end there, others said.");
+                        SyntheticParagraph.own(
+                                "The " + about + " of paragraph " + p + " in article " + a
+                                        + " went on for a long time, said a person who knows of it. It did not end there, others said."));
             }
-            List<Integer> words = paragraphs.stream().map(Sentences::words).toList();
-            stories.add(
-                    new SplicingArticle(about + a, about + ".example", 0, "Title of " + about + a, paragraphs, words));
+            stories.add(new Story(about + ".example", "Title of " + about + a, paragraphs));
         }
         return stories;
     }
@@ -40,9 +43,9 @@ class SyntheticLayoutsTest {
         Set<String> lines = Set.copyOf(SITE_LINES);
         assertThat(layouts(1)).allSatisfy(row -> {
             if (lines.contains(row.text()) || TITLES.contains(row.text())) {
-                assertThat(row.label()).isEqualTo(NewsData.SPAM);
+                assertThat(row.label()).isEqualTo(NewsExamples.SPAM);
             }
-            if (row.label().equals(NewsData.SPAM) && row.text().contains("paragraph")) {
+            if (row.label().equals(NewsExamples.SPAM) && row.text().contains("paragraph")) {
                 assertThat(row.kind()).isEqualTo(Kinds.BLURB);
             }
         });
@@ -50,8 +53,8 @@ class SyntheticLayoutsTest {
 
     @Test
     void everyLayoutOccurs() {
-        Set<String> spam = texts(NewsData.SPAM);
-        Set<String> own = texts(NewsData.ON_TOPIC);
+        Set<String> spam = texts(NewsExamples.SPAM);
+        Set<String> own = texts(NewsExamples.ON_TOPIC);
         assertThat(spam)
                 .contains("end of list", "LANGUAGE: ENGLISH", "list 1 of 3")
                 .anyMatch(text -> text.endsWith("hours ago"))

@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayList;
@@ -24,7 +24,11 @@ import org.parasift.train.news.internal.examples.SyntheticParagraph;
  * <p>Ground truth lists the main text only, and collections disagree about captions, sub-headings and embedded posts. Text between
  * the headline and the end of the story that the ground truth omits is therefore left unlabelled, unless it is a link.
  */
-final class WebPages {
+public final class WebPages {
+
+    /** The files with the pages, in the data folder. */
+    public static final List<String> FILES =
+            List.of("html/html-dev.jsonl.xz", "html/html-extra.jsonl.xz", "html/html-more.jsonl.xz");
 
     /** Ends the ID of a page that is rendered as an extract. */
     static final String EXTRACT = ":extract";
@@ -57,7 +61,7 @@ final class WebPages {
      * The record has {@code id}, {@code html} and {@code body}, and optionally {@code title}, {@code extras} and {@code
      * optional}.
      */
-    static List<Example> rows(JsonNode page, String site, Settings settings) {
+    public static List<Example> rows(JsonNode page, String site, Settings settings) {
         double minMatch = settings.number("data.web-pages.match-fraction");
         String id = page.path("id").asText();
         Style style = STYLES.get(Math.floorMod(Tokenizer.hash(id), STYLES.size()));

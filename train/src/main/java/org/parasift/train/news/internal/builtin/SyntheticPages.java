@@ -1,16 +1,16 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.news.internal.examples.Kinds;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SourceTexts;
 import org.parasift.train.news.internal.examples.SyntheticParagraph;
 
 /** Generates whole pages, of which few are labelled: an article between another site's menu and footer. */
-final class SyntheticPages {
+public final class SyntheticPages {
     private static final String PREFIX = "page-";
 
     /** The minimum number of lines in a menu or footer. */
@@ -18,14 +18,14 @@ final class SyntheticPages {
 
     private SyntheticPages() {}
 
-    /** Returns the rows of pages named {@code page-i}, with their original labels. Unlabelled articles supply the titles. */
-    static List<Example> make(NewsData data, int pages, long seed) {
+    /** Returns the rows of pages named {@code page-i}, with their original labels. */
+    public static List<Example> make(SourceTexts data, int pages, long seed) {
         List<List<Example>> stories =
                 List.copyOf(Example.byArticle(data.labelled()).values());
         List<List<Example>> heads = new ArrayList<>();
         List<List<Example>> feet = new ArrayList<>();
         for (List<Example> page : Example.byArticle(data.pages()).values()) {
-            List<Boolean> spam = page.stream().map(NewsData::isSpam).toList();
+            List<Boolean> spam = page.stream().map(NewsExamples::isSpam).toList();
             int first = spam.indexOf(false);
             int end = spam.lastIndexOf(false) + 1;
             if (first >= MIN_LINES) {
@@ -39,8 +39,6 @@ final class SyntheticPages {
         if (stories.isEmpty() || heads.isEmpty() || feet.isEmpty()) {
             return rows;
         }
-        Map<String, String> titles = new HashMap<>();
-        data.raw().forEach(raw -> titles.put(raw.article().id(), raw.title()));
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < pages; i++) {
             List<Example> story = stories.get(random.nextInt(stories.size()));
@@ -49,7 +47,7 @@ final class SyntheticPages {
                 parts.addAll(SyntheticParagraph.of(heads.get(random.nextInt(heads.size()))));
             }
             Example first = story.get(0);
-            String title = titles.getOrDefault(first.article().id(), "");
+            String title = data.titles().getOrDefault(first.article().id(), "");
             if (!title.isEmpty() && !title.equals(first.text())) {
                 parts.add(new SyntheticParagraph(title, false, Kinds.TITLE, true));
             }

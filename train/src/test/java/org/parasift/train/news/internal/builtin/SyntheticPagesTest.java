@@ -1,4 +1,4 @@
-package org.parasift.train.news;
+package org.parasift.train.news.internal.builtin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,31 +6,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.parasift.text.Article;
 import org.parasift.train.corpus.Example;
 import org.parasift.train.corpus.Sure;
+import org.parasift.train.news.internal.examples.NewsExamples;
+import org.parasift.train.news.internal.examples.SourceTexts;
 
 class SyntheticPagesTest {
     private static final List<String> MENU = List.of("Home", "World", "Sport", "Video", "Log in");
     private static final List<String> FOOTER = List.of("About", "Contact", "Privacy", "Terms", "Jobs");
 
-    private static NewsData data() {
+    private static SourceTexts data() {
         List<String> page = new ArrayList<>(MENU);
         page.add("The story of the page.");
         page.addAll(FOOTER);
         Article story = Article.of("s", List.of("Troops left Iraq.", "Read more"));
         List<Example> pages = rows(Article.of("p", page), "page.com", Set.of(5));
         List<Example> labelled = rows(story, "story.com", Set.of(0));
-        RawArticle raw = new RawArticle(story, "story.com", "", "Troops leave", ArticleSubject.GEOPOLITICS);
-        return new NewsData(labelled, pages, List.of(raw), List.of(), Set.of(), Map.of(), Set.of(), new TreeMap<>());
+        return new SourceTexts(labelled, pages, Map.of("s", "Troops leave"), List.of());
     }
 
     private static List<Example> rows(Article article, String site, Set<Integer> own) {
         List<Example> rows = new ArrayList<>();
         for (int p = 0; p < article.paragraphs().size(); p++) {
-            String label = own.contains(p) ? NewsData.ON_TOPIC : NewsData.SPAM;
+            String label = own.contains(p) ? NewsExamples.ON_TOPIC : NewsExamples.SPAM;
             rows.add(new Example(article, p, label, "", Sure.YES, site, 0));
         }
         return rows;
@@ -48,13 +48,14 @@ class SyntheticPagesTest {
                         .toList()))
                 .contains(whole);
         assertThat(rows).allSatisfy(row -> assertThat(row.label())
-                .isEqualTo(row.text().startsWith("Troops") ? NewsData.ON_TOPIC : NewsData.SPAM));
+                .isEqualTo(row.text().startsWith("Troops") ? NewsExamples.ON_TOPIC : NewsExamples.SPAM));
     }
 
     @Test
     void withoutWholePagesNothingIsMade() {
-        NewsData data = data();
-        assertThat(SyntheticPages.make(data.with(data.labelled(), List.of(), data.raw(), data.headlines()), 40, 1))
+        SourceTexts data = data();
+        assertThat(SyntheticPages.make(
+                        new SourceTexts(data.labelled(), List.of(), data.titles(), data.headlines()), 40, 1))
                 .isEmpty();
     }
 }
