@@ -2,8 +2,8 @@ package org.parasift.classify;
 
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.FeatureVector;
 import org.parasift.features.Page;
 import org.parasift.text.Article;
@@ -31,9 +31,9 @@ public interface FineTuningInputs {
     static void extract(ParagraphClassifier classifier, Article article, FineTuningInputs into) {
         FeatureVector features = new FeatureVector();
         Pipeline pipeline = classifier.model().pipeline();
-        SegmentTable table = pipeline.analyzer().analyze(article, classifier.settings());
+        UnitTable table = pipeline.analyzer().analyze(article, classifier.settings());
         for (int line = 0; line < table.lines(); line++) {
-            SegmentScores scores = table.ofLine(line).prediction.scores();
+            UnitScores scores = table.ofLine(line).prediction.scores();
             if (scores.scorer() instanceof TextModelScorer scorer) {
                 Page page = scorer.text().page();
                 pipeline.extractor().bags(page, scores.index(), features);

@@ -9,8 +9,8 @@ import org.parasift.classify.internal.legacy.TreeTopicPass;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -69,9 +69,7 @@ record ModelParts(
                     + scorer.outputs() + " of " + labels);
         }
         if (topic != null
-                && (link != Link.EITHER
-                        || scorer.outputs() != SegmentScorer.TOPIC
-                        || !(scorer instanceof TreeScorer))) {
+                && (link != Link.EITHER || scorer.outputs() != UnitScorer.TOPIC || !(scorer instanceof TreeScorer))) {
             throw new IllegalArgumentException("a topic model requires a news model with two scores");
         }
         if (tuning != null && !canBeFineTuned(link, scorer)) {

@@ -18,12 +18,12 @@ import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.pipeline.ScoredSegment;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TemplateScorer;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.SiteNames;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
@@ -305,7 +305,7 @@ public final class ParagraphClassifier {
         if (!settings.anyTopic()) {
             analyzer.discard(); // so that benchmarks measure every call
         }
-        SegmentTable table = analyze(analyzer, article);
+        UnitTable table = analyze(analyzer, article);
         List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
         for (Paragraph paragraph : article.paragraphs()) {
             verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
@@ -357,7 +357,7 @@ public final class ParagraphClassifier {
         List<ScoredSegment> segments = segments(article);
         BitSet continuations = new BitSet();
         for (int i = 1; i < segments.size(); i++) {
-            Segment row = segments.get(i).row();
+            Unit row = segments.get(i).row();
             continuations.set(i, row == segments.get(i - 1).row() && !row.isTable);
         }
         return continuations;
@@ -382,7 +382,7 @@ public final class ParagraphClassifier {
                 analyzer -> verdict(analyzeText(analyzer, text).get(0), new Paragraph(0, 0, 0, text.length())));
     }
 
-    private SegmentTable analyzeText(Analyzer analyzer, String text) {
+    private UnitTable analyzeText(Analyzer analyzer, String text) {
         // These models have learned that a headline on its own is a story, but only their second stage knows it.
         if (model.pipeline().generation() == Generation.NEWS_4) {
             Article line = ParagraphSplitter.split("", text);
@@ -413,7 +413,7 @@ public final class ParagraphClassifier {
      */
     public List<Explanation> explain(Article article) {
         return analyzers.use(analyzer -> {
-            SegmentTable table = analyze(analyzer, article);
+            UnitTable table = analyze(analyzer, article);
             return article.paragraphs().stream()
                     .map(paragraph -> explanation(table, paragraph))
                     .toList();
@@ -435,7 +435,7 @@ public final class ParagraphClassifier {
         return template(segments(article).get(segment).row());
     }
 
-    private static Optional<Template> template(Segment row) {
+    private static Optional<Template> template(Unit row) {
         return row.prediction.scores().scorer() instanceof TemplateScorer scorer
                 ? Optional.of(scorer.template())
                 : Optional.empty();
@@ -453,14 +453,14 @@ public final class ParagraphClassifier {
                 verdict, analyzer -> segments(analyzer, article).get(segment).row());
     }
 
-    private String removalReason(Verdict verdict, Function<Analyzer, Segment> row) {
+    private String removalReason(Verdict verdict, Function<Analyzer, Unit> row) {
         return RemovalReasons.of(verdict.basis())
                 .orElseGet(() -> analyzers.use(analyzer -> RemovalReasons.of(
                         verdict, row.apply(analyzer).prediction, model.policy().dropLabel())));
     }
 
     /** Analyzes an article by its markup if it is the text of the configured page, or else by its text. */
-    private SegmentTable analyze(Analyzer analyzer, Article article) {
+    private UnitTable analyze(Analyzer analyzer, Article article) {
         if (markup.model == null
                 || markup.page == null
                 || !markup.page.article().equals(article)) {
@@ -480,19 +480,19 @@ public final class ParagraphClassifier {
         return analyzer.topic(analyze(analyzer, article));
     }
 
-    private static Explanation explanation(SegmentTable table, Paragraph paragraph) {
-        Segment segment = table.ofLine(paragraph.index());
-        return segment.prediction.explain(verdict(segment, paragraph));
+    private static Explanation explanation(UnitTable table, Paragraph paragraph) {
+        Unit unit = table.ofLine(paragraph.index());
+        return unit.prediction.explain(verdict(unit, paragraph));
     }
 
-    private static Verdict verdict(Segment segment, Paragraph paragraph) {
-        SegmentPrediction prediction = segment.prediction;
+    private static Verdict verdict(Unit unit, Paragraph paragraph) {
+        UnitPrediction prediction = unit.prediction;
         return new Verdict(
                 paragraph,
                 prediction.labels().get(prediction.label()),
                 prediction.probabilities()[prediction.label()],
-                segment.decision,
+                unit.decision,
                 new Probabilities(prediction.labels(), prediction.probabilities()),
-                segment.basis);
+                unit.basis);
     }
 }

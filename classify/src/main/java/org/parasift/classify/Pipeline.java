@@ -11,9 +11,9 @@ import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.RecurringLines;
 import org.parasift.classify.internal.score.Scorer;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.text.LanguageCheck;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.FeatureFamily;
@@ -52,7 +52,7 @@ final class Pipeline {
                 scorer(parts),
                 generation.adjustments(
                         siteMemory, Optional.ofNullable(parts.tuning()).map(FineTuning::correction)),
-                news ? SegmentScorer.TOPIC : outputs,
+                news ? UnitScorer.TOPIC : outputs,
                 new OutputLayer(parts.labels(), binary, parts.link(), metadata.calibration()));
         Optional<TopicFilter> topic = Optional.ofNullable(parts.topic());
         compiled = new CompiledModel(
@@ -60,7 +60,7 @@ final class Pipeline {
                 news ? Optional.of(languageDetector(parts, extractor)) : Optional.empty(),
                 Optional.ofNullable(parts.otherLanguages()).map(Pipeline::blocks),
                 topic.map(filter -> filter.model().classifier()),
-                topic.map(TopicFilter::enabled).orElse(news && outputs > SegmentScorer.TOPIC),
+                topic.map(TopicFilter::enabled).orElse(news && outputs > UnitScorer.TOPIC),
                 metadata.policy(),
                 topicPolicy(metadata),
                 parts.omitted(),

@@ -1,9 +1,9 @@
 package org.parasift.classify;
 
 import org.parasift.classify.internal.pipeline.Analyzer;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /**
@@ -13,7 +13,7 @@ import org.parasift.text.Article;
 public final class Session {
     private final Analyzer analyzer;
     private final ArticleSettings settings;
-    private final SegmentTable table;
+    private final UnitTable table;
     private final double[] probabilities;
 
     Session(Model model, ArticleSettings settings) {
@@ -66,7 +66,7 @@ public final class Session {
      * @throws IndexOutOfBoundsException if there is no such paragraph
      */
     public int classify(int paragraph) {
-        SegmentPrediction prediction = table.ofLine(paragraph).prediction;
+        UnitPrediction prediction = table.ofLine(paragraph).prediction;
         System.arraycopy(prediction.probabilities(), 0, probabilities, 0, probabilities.length);
         return prediction.label();
     }

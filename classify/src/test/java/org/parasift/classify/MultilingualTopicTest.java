@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
@@ -83,7 +83,7 @@ class MultilingualTopicTest {
         assertThat(dropped.outcome()).isEqualTo(Outcome.EMPTIED);
         assertThat(dropped.verdicts()).allMatch(verdict -> verdict.basis() == Basis.SUBJECT);
         assertThat(CLASSIFIER.withTitle("крикет").explain(article(RUSSIAN), 0).output())
-                .isEqualTo(SegmentScorer.TOPIC);
+                .isEqualTo(UnitScorer.TOPIC);
         assertThat(cleaner.withTitle(() -> "эмбарго").clean(RUSSIAN).text()).isEqualTo(RUSSIAN);
         assertThat(cleaner.withTitle(() -> "крикет").anySubject().clean(RUSSIAN).text())
                 .isEqualTo(RUSSIAN);

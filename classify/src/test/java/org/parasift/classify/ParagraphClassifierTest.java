@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.FeatureFamily;
 import org.parasift.features.FeatureRecipe;
@@ -123,7 +123,7 @@ class ParagraphClassifierTest {
     }
 
     private static double[] scores(Model model, String text) {
-        SegmentTable table = model.pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
+        UnitTable table = model.pipeline().analyzer().analyze(text, ArticleSettings.DEFAULT);
         return table.get(0).scores.values();
     }
 

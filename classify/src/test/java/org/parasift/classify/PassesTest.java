@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.ParagraphSplitter;
 
@@ -123,11 +123,11 @@ class PassesTest {
     }
 
     @Test
-    void theTopicChangesNoScoreOfASegment() {
+    void theTopicChangesNoScoreOfAUnit() {
         Model model = ParagraphClassifier.builtIn().model();
         Article article = ParagraphSplitter.split("a", OFF_TOPIC);
-        SegmentTable filtered = model.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
-        SegmentTable unfiltered = model.anySubject().pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable filtered = model.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable unfiltered = model.anySubject().pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         assertThat(filtered.topic().status()).isEqualTo(Topic.Status.OFF_TOPIC);
         assertThat(unfiltered.hasTopic()).as("the topic is computed on request").isFalse();
         assertThat(filtered.size()).isEqualTo(3);
@@ -141,7 +141,7 @@ class PassesTest {
     void aShortArticleReleasesTheAnalysisOfALongerOne() {
         Analyzer analyzer = ParagraphClassifier.builtIn().model().pipeline().analyzer();
         Article spanish = ParagraphSplitter.split("a", OFF_TOPIC_SPANISH.repeat(2));
-        Segment last = analyzer.analyze(spanish, ArticleSettings.DEFAULT).get(3);
+        Unit last = analyzer.analyze(spanish, ArticleSettings.DEFAULT).get(3);
         assertThat(last.scores.scorer()).isInstanceOf(LanguageNeutralScorer.class);
         analyzer.analyze("Read more", ArticleSettings.DEFAULT);
         assertThat(last.scores.scorer()).isInstanceOf(TextModelScorer.class);

@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.parasift.classify.internal.pass.PredictionPass;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.score.RunGains;
-import org.parasift.classify.internal.score.SegmentScorer;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 class RunSmoothingTest {
@@ -60,12 +60,12 @@ class RunSmoothingTest {
         Article article = Article.of("a", paragraphs);
         Model plain = Models.either();
         RunSmoothing smoothing = new RunSmoothing(1, 0.75);
-        SegmentTable unsmoothed = plain.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable unsmoothed = plain.pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         double[] scores = new double[2 * paragraphs.size()];
         for (int p = 0; p < paragraphs.size(); p++) {
             System.arraycopy(unsmoothed.get(p).scores.values(), 0, scores, 2 * p, 2);
         }
-        SegmentTable smoothed = plain.with(smoothing).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
+        UnitTable smoothed = plain.with(smoothing).pipeline().analyzer().analyze(article, ArticleSettings.DEFAULT);
         int raised = 0;
         for (int i = 0; i < 2 * paragraphs.size(); i++) {
             int p = i < paragraphs.size() ? i : random.nextInt(paragraphs.size());
@@ -84,8 +84,8 @@ class RunSmoothingTest {
             paragraphs.add("Read more. ".repeat(1 + i % 9) + i);
         }
         Analyzer analyzer = Models.smoothed().pipeline().analyzer();
-        SegmentTable table = analyzer.analyze(Article.of("a", paragraphs), ArticleSettings.DEFAULT);
-        SegmentScorer scorer = table.get(0).scores.scorer();
+        UnitTable table = analyzer.analyze(Article.of("a", paragraphs), ArticleSettings.DEFAULT);
+        UnitScorer scorer = table.get(0).scores.scorer();
         PredictionPass prediction = new PredictionPass();
         long bytes = Allocation.bytesPerRun(() -> {
             table.score(scorer);

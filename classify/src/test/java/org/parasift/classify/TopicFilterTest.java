@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.nio.ByteBuffer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.parasift.classify.internal.score.SegmentScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.features.ArticleWords;
 import org.parasift.features.Idf;
 import org.parasift.features.Page;
@@ -99,7 +99,7 @@ class TopicFilterTest {
     void reasonsAddUpToTheTopicScore() {
         Explanation why =
                 ParagraphClassifier.of(MODEL).withTitle(() -> "cricket").explain(ParagraphSplitter.split("", STORY), 0);
-        assertThat(why.output()).isEqualTo(SegmentScorer.TOPIC);
+        assertThat(why.output()).isEqualTo(UnitScorer.TOPIC);
         assertThat(why.reasons().stream().mapToDouble(Reason::contribution).sum())
                 .isCloseTo(why.score(), within(1e-9));
     }

@@ -39,7 +39,7 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.file.FileReplacement;
-import org.parasift.classify.internal.segment.Pass;
+import org.parasift.classify.internal.unit.Pass;
 import org.parasift.cli.command.Verbs;
 
 /** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */

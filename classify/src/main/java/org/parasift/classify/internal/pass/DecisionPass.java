@@ -5,14 +5,14 @@ import org.parasift.classify.Decision;
 import org.parasift.classify.DecisionPolicy;
 import org.parasift.classify.FixedRule;
 import org.parasift.classify.Topic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
- * Decides each segment of a text or web page: by the model's thresholds, then by safeguards against weak evidence.
+ * Decides each unit of a text or web page: by the model's thresholds, then by safeguards against weak evidence.
  *
  * @param policy the thresholds
  * @param offTopicPolicy the thresholds for an off-topic article
@@ -27,7 +27,7 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
     private static final int SPAM = 1;
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         boolean singleLine = guardsSingleLine && table.lines() == 1;
         Topic.Status topic = table.filteredTopic().status();
         for (int i = 0; i < table.size(); i++) {
@@ -35,33 +35,32 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         }
     }
 
-    private void decide(Segment segment, boolean singleLine, Topic.Status topic) {
-        SegmentPrediction prediction = segment.prediction;
+    private void decide(Unit unit, boolean singleLine, Topic.Status topic) {
+        UnitPrediction prediction = unit.prediction;
         boolean byMarkup = prediction.scores().scorer().readsMarkup();
         int dropLabel = byMarkup ? SPAM : prediction.labels().indexOf(policy.dropLabel());
-        segment.decision =
-                dropLabel < 0 ? Decision.KEEP : byThresholds(prediction.probabilities()[dropLabel], topic);
-        if (segment.basis.isUnreadable()) {
-            segment.decision = Decision.REVIEW;
+        unit.decision = dropLabel < 0 ? Decision.KEEP : byThresholds(prediction.probabilities()[dropLabel], topic);
+        if (unit.basis.isUnreadable()) {
+            unit.decision = Decision.REVIEW;
         }
-        if (segment.decision == Decision.DROP && lacksEvidence(segment, dropLabel)) {
-            segment.decision = Decision.REVIEW;
-            segment.basis = Basis.UNKNOWN_WORDS;
+        if (unit.decision == Decision.DROP && lacksEvidence(unit, dropLabel)) {
+            unit.decision = Decision.REVIEW;
+            unit.basis = Basis.UNKNOWN_WORDS;
         }
-        if (dropLabel == SPAM && (segment.decision == Decision.DROP || byMarkup) && topicChangesDecision(segment)) {
-            segment.basis = Basis.SUBJECT;
+        if (dropLabel == SPAM && (unit.decision == Decision.DROP || byMarkup) && topicChangesDecision(unit)) {
+            unit.basis = Basis.SUBJECT;
         }
         // A headline without its article looks like a teaser.
-        if (singleLine && !byMarkup && isDoubtfulDrop(segment, dropLabel)) {
-            segment.decision = Decision.REVIEW;
+        if (singleLine && !byMarkup && isDoubtfulDrop(unit, dropLabel)) {
+            unit.decision = Decision.REVIEW;
         }
-        if (segment.decision == Decision.KEEP && topic == Topic.Status.REVIEW) {
-            segment.decision = Decision.REVIEW;
-            segment.basis = Basis.SUBJECT;
+        if (unit.decision == Decision.KEEP && topic == Topic.Status.REVIEW) {
+            unit.decision = Decision.REVIEW;
+            unit.basis = Basis.SUBJECT;
         }
         // The markup model is certain that a block is story text, and the text model is not certain that it is spam.
-        if (segment.markupStoryProbability >= CERTAIN && isDoubtfulDrop(segment, prediction.label())) {
-            segment.decision = Decision.REVIEW;
+        if (unit.markupStoryProbability >= CERTAIN && isDoubtfulDrop(unit, prediction.label())) {
+            unit.decision = Decision.REVIEW;
         }
     }
 
@@ -70,22 +69,22 @@ public record DecisionPass(DecisionPolicy policy, DecisionPolicy offTopicPolicy,
         return removed ? Decision.DROP : policy.decide(probability);
     }
 
-    private boolean topicChangesDecision(Segment segment) {
-        return segment.prediction.isDecidedByTopic()
-                && policy.decide(segment.prediction.ownSpamProbability()) != segment.decision;
+    private boolean topicChangesDecision(Unit unit) {
+        return unit.prediction.isDecidedByTopic()
+                && policy.decide(unit.prediction.ownSpamProbability()) != unit.decision;
     }
 
-    /** Returns whether only a linear model's bias, or an uncertain guess from pretrained vectors, would drop a segment. */
-    private static boolean lacksEvidence(Segment segment, int dropLabel) {
-        SegmentScores scores = segment.prediction.scores();
+    /** Returns whether only a linear model's bias, or an uncertain guess from pretrained vectors, would drop a unit. */
+    private static boolean lacksEvidence(Unit unit, int dropLabel) {
+        UnitScores scores = unit.prediction.scores();
         return !scores.knowsFeatures()
-                || (segment.prediction.probabilities()[dropLabel] < CERTAIN
+                || (unit.prediction.probabilities()[dropLabel] < CERTAIN
                         && scores.scorer().reliesOnVectors(scores.index()));
     }
 
-    private static boolean isDoubtfulDrop(Segment segment, int label) {
-        return segment.decision == Decision.DROP
-                && segment.basis == Basis.PARAGRAPH
-                && segment.prediction.probabilities()[label] < CERTAIN;
+    private static boolean isDoubtfulDrop(Unit unit, int label) {
+        return unit.decision == Decision.DROP
+                && unit.basis == Basis.PARAGRAPH
+                && unit.prediction.probabilities()[label] < CERTAIN;
     }
 }

@@ -6,16 +6,16 @@ import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.StandaloneScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.SentenceEnds;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
- * Lets the text model read the English segments of an article in another language. Such a segment gets the higher of its
+ * Lets the text model read the English units of an article in another language. Such a unit gets the higher of its
  * two spam probabilities, which removes a cookie notice, unless it may be a quotation. A quotation that both models
  * take for spam, such as an appeal, is marked for review.
  */
@@ -41,28 +41,28 @@ public final class EnglishParagraphPass implements Pass {
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         if (!table.isOtherLanguage() || table.isGarbled()) {
             return;
         }
         boolean[] english = new boolean[table.size()];
         int lastOfStory = -1;
         for (int i = 0; i < table.size(); i++) {
-            Segment segment = table.get(i);
-            english[i] = check.isCertainlyEnglish(text.page().chars(), segment.start, segment.end);
-            lastOfStory = english[i] || segment.prediction.isSpam() ? lastOfStory : i;
+            Unit unit = table.get(i);
+            english[i] = check.isCertainlyEnglish(text.page().chars(), unit.start, unit.end);
+            lastOfStory = english[i] || unit.prediction.isSpam() ? lastOfStory : i;
         }
         boolean storyPrecedes = false;
         boolean inQuotation = false;
         for (int i = 0; i < table.size(); i++) {
-            Segment segment = table.get(i);
+            Unit unit = table.get(i);
             String line = english[i] ? line(i) : "";
             if (!line.isEmpty()) {
                 boolean quoted = inQuotation || OPENING_MARKS.indexOf(line.charAt(0)) >= 0;
-                rescore(segment, table, quoted, storyPrecedes && i < lastOfStory && isSentence(line));
+                rescore(unit, table, quoted, storyPrecedes && i < lastOfStory && isSentence(line));
                 inQuotation = quoted && CLOSING_MARKS.indexOf(line.charAt(line.length() - 1)) < 0;
             } else {
-                boolean isStory = !segment.prediction.isSpam();
+                boolean isStory = !unit.prediction.isSpam();
                 storyPrecedes |= isStory;
                 inQuotation = isStory && i + 1 < english.length && english[i + 1] && endsWithColon(line(i));
             }
@@ -70,34 +70,34 @@ public final class EnglishParagraphPass implements Pass {
     }
 
     /** A sentence within the story may be a quotation without marks, such as an embedded post. */
-    private void rescore(Segment segment, SegmentTable table, boolean quoted, boolean sentenceWithinStory) {
-        SegmentScores scores = new SegmentScores(textScorer);
-        scores.compute(scorer, segment.index);
-        SegmentPrediction asEnglish = new SegmentPrediction(scores);
+    private void rescore(Unit unit, UnitTable table, boolean quoted, boolean sentenceWithinStory) {
+        UnitScores scores = new UnitScores(textScorer);
+        scores.compute(scorer, unit.index);
+        UnitPrediction asEnglish = new UnitPrediction(scores);
         asEnglish.set(scores, table.filteredTopic());
-        double change = asEnglish.spamProbability() - segment.prediction.spamProbability();
+        double change = asEnglish.spamProbability() - unit.prediction.spamProbability();
 
         boolean mayBeQuoted = quoted || sentenceWithinStory;
-        boolean removes = change > 0 && asEnglish.isSpam() && !mayBeQuoted && !mayBeTitle(segment.index);
-        boolean keeps = segment.prediction.isSpam() && !asEnglish.isSpam() && mayBeQuoted;
+        boolean removes = change > 0 && asEnglish.isSpam() && !mayBeQuoted && !mayBeTitle(unit.index);
+        boolean keeps = unit.prediction.isSpam() && !asEnglish.isSpam() && mayBeQuoted;
         if (removes || keeps) {
-            segment.prediction.set(scores, table.filteredTopic());
-            segment.basis = Basis.PARAGRAPH;
-        } else if (quoted && segment.prediction.isSpam() && !segment.prediction.isDecidedByTopic()) {
+            unit.prediction.set(scores, table.filteredTopic());
+            unit.basis = Basis.PARAGRAPH;
+        } else if (quoted && unit.prediction.isSpam() && !unit.prediction.isDecidedByTopic()) {
             scores.compute(UnknownLanguageScorer.of(textScorer.model()), 0);
-            segment.prediction.set(scores, ArticleTopic.NONE);
-            segment.basis = Basis.UNKNOWN_LANGUAGE;
+            unit.prediction.set(scores, ArticleTopic.NONE);
+            unit.basis = Basis.UNKNOWN_LANGUAGE;
         }
     }
 
     /** On its own, a headline or a title in a list looks like a teaser. A few words may not even be English. */
-    private boolean mayBeTitle(int segment) {
-        String line = line(segment);
-        return !isSentence(line) && (segment == 0 || line.length() < SHORT_TITLE);
+    private boolean mayBeTitle(int unit) {
+        String line = line(unit);
+        return !isSentence(line) && (unit == 0 || line.length() < SHORT_TITLE);
     }
 
-    private String line(int segment) {
-        return text.page().paragraphText(segment).strip();
+    private String line(int unit) {
+        return text.page().paragraphText(unit).strip();
     }
 
     private static boolean isSentence(String line) {

@@ -6,9 +6,9 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.LanguageMix;
 import org.parasift.classify.internal.language.Mojibake;
 import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /** Records the language of an article, how much of it is not English, and whether it was decoded with the wrong charset. */
 public final class LanguagePass implements Pass {
@@ -29,7 +29,7 @@ public final class LanguagePass implements Pass {
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         char[] chars = text.page().chars();
         LanguageMix mix = check.measure(chars, 0, text.length());
         if (Mojibake.isGarbled(chars, 0, text.length(), mix.isEnglish() ? GARBLED_ENGLISH : GARBLED)) {

@@ -8,28 +8,28 @@ import java.util.Locale;
 import org.parasift.classify.Basis;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 import org.parasift.text.ParagraphSplitter;
 
-/** Scores a very long segment, such as an article on one line, sentence by sentence. */
+/** Scores a very long unit, such as an article on one line, sentence by sentence. */
 public final class LongParagraphPass implements Pass {
     private static final int MIN_LENGTH = 600;
 
-    /** The fraction of its article that the segment must make up. It is above a half, so at most one segment does. */
+    /** The fraction of its article that the unit must make up. It is above a half, so at most one unit does. */
     private static final double MIN_FRACTION = 0.67;
 
     /** Shorter pieces, such as one that ends at {@code Mr.}, are joined to the next. */
     private static final int MIN_SENTENCE = 40;
 
-    /** The fraction of characters that must look like story text for the segment to be kept. */
+    /** The fraction of characters that must look like story text for the unit to be kept. */
     private static final double STORY = 0.1;
 
     private final PreparedText text;
@@ -44,37 +44,35 @@ public final class LongParagraphPass implements Pass {
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         for (int i = 0; i < table.size(); i++) {
-            Segment segment = table.get(i);
-            if (segment.canBeRescored()
-                    && segment.length() >= MIN_LENGTH
-                    && segment.length() >= MIN_FRACTION * text.length()) {
-                rescore(segment, table);
+            Unit unit = table.get(i);
+            if (unit.canBeRescored() && unit.length() >= MIN_LENGTH && unit.length() >= MIN_FRACTION * text.length()) {
+                rescore(unit, table);
             }
         }
     }
 
-    private void rescore(Segment segment, SegmentTable table) {
-        Article sentences = openSentences(textOf(segment));
+    private void rescore(Unit unit, UnitTable table) {
+        Article sentences = openSentences(textOf(unit));
         if (sentences.paragraphs().isEmpty()) {
             return;
         }
         sentenceScorer.start(table.settings().site());
-        SegmentPrediction deciding = decidingSentence(sentences, table.filteredTopic());
+        UnitPrediction deciding = decidingSentence(sentences, table.filteredTopic());
         if (deciding.isSpam()) {
-            segment.basis = Basis.PARAGRAPH;
+            unit.basis = Basis.PARAGRAPH;
         } else {
-            segment.prediction.set(deciding.scores(), table.filteredTopic());
-            segment.basis = Basis.SENTENCES;
+            unit.prediction.set(deciding.scores(), table.filteredTopic());
+            unit.basis = Basis.SENTENCES;
         }
     }
 
-    private String textOf(Segment segment) {
+    private String textOf(Unit unit) {
         Layout layout = text.layout();
         return layout == null
-                ? new String(text.page().chars(), segment.start, segment.length())
-                : layout.article().text(segment.index);
+                ? new String(text.page().chars(), unit.start, unit.length())
+                : layout.article().text(unit.index);
     }
 
     /** Opens the sentences as an article, and returns it in the form that is scored. */
@@ -90,18 +88,18 @@ public final class LongParagraphPass implements Pass {
     }
 
     /** Returns the prediction for the sentence whose spam probability is the tenth percentile by characters. */
-    private SegmentPrediction decidingSentence(Article sentences, ArticleTopic topic) {
-        List<SegmentPrediction> predictions = new ArrayList<>();
+    private UnitPrediction decidingSentence(Article sentences, ArticleTopic topic) {
+        List<UnitPrediction> predictions = new ArrayList<>();
         for (Paragraph sentence : sentences.paragraphs()) {
-            SegmentScores scores = new SegmentScores(sentenceScorer);
+            UnitScores scores = new UnitScores(sentenceScorer);
             scores.compute(sentenceScorer, sentence.index());
-            SegmentPrediction prediction = new SegmentPrediction(scores);
+            UnitPrediction prediction = new UnitPrediction(scores);
             prediction.set(scores, topic);
             predictions.add(prediction);
         }
-        predictions.sort(Comparator.comparingDouble(SegmentPrediction::spamProbability));
+        predictions.sort(Comparator.comparingDouble(UnitPrediction::spamProbability));
         double left = STORY * sentences.text().length();
-        for (SegmentPrediction prediction : predictions) {
+        for (UnitPrediction prediction : predictions) {
             left -= sentences.paragraphs().get(prediction.scores().index()).length();
             if (left <= 0) {
                 return prediction;

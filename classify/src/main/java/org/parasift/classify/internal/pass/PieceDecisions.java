@@ -11,18 +11,18 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.score.OutputLayer;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceFeatures;
 import org.parasift.classify.internal.segmenter.PieceGroups;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.segmenter.SentenceBoundaries;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /** Revises the predictions for the pieces of divided lines, which were made as if each were a whole paragraph. */
@@ -49,7 +49,7 @@ public final class PieceDecisions {
      * @param lines the table of that article
      * @return the pieces that may continue the sentence of the previous one, and must be kept or dropped with it
      */
-    public BitSet decide(Article source, PieceGroups groups, SegmentTable restored, SegmentTable lines) {
+    public BitSet decide(Article source, PieceGroups groups, UnitTable restored, UnitTable lines) {
         List<Piece> pieces = groups.pieces();
         double[] spam = new double[pieces.size()];
         for (int i = 0; i < spam.length; i++) {
@@ -60,7 +60,7 @@ public final class PieceDecisions {
         Segmenter.Thresholds thresholds = segmenter.thresholds();
         for (int i = 0; i < spam.length; i++) {
             Piece.Kind kind = pieces.get(i).kind();
-            Segment row = restored.ofLine(groups.restoredLine(i));
+            Unit row = restored.ofLine(groups.restoredLine(i));
             if (kind == Piece.Kind.LINE || row.basis == Basis.TEMPLATE || row.basis.isUnreadable()) {
                 continue;
             }
@@ -72,7 +72,7 @@ public final class PieceDecisions {
                         decision(row, kind == Piece.Kind.FLATTENED ? thresholds.flattened() : thresholds.attached());
             }
         }
-        IntFunction<Segment> rows = piece -> restored.ofLine(groups.restoredLine(piece));
+        IntFunction<Unit> rows = piece -> restored.ofLine(groups.restoredLine(piece));
         BitSet continuations = new BitSet();
         for (int i = 1; i < pieces.size(); i++) {
             // A template shows that its text is a paragraph of its own.
@@ -91,14 +91,14 @@ public final class PieceDecisions {
                 && !SentenceBoundaries.isBetweenSentences(text, first.end(), second.start());
     }
 
-    private void rescore(Segment row, double logOdds) {
-        SegmentScores scores = new SegmentScores(textScorer);
+    private void rescore(Unit row, double logOdds) {
+        UnitScores scores = new UnitScores(textScorer);
         scores.compute(new PieceScorer(outputLayer, row.prediction.scores(), logOdds), row.index);
         row.prediction.set(scores, ArticleTopic.NONE);
         row.basis = Basis.SEGMENT;
     }
 
-    private Decision decision(Segment row, double threshold) {
+    private Decision decision(Unit row, double threshold) {
         int dropLabel = row.prediction.labels().indexOf(policy.dropLabel());
         if (dropLabel < 0) {
             return Decision.KEEP;
@@ -111,22 +111,21 @@ public final class PieceDecisions {
     }
 
     /** Gives the trees' score, and explains it as the score of a paragraph plus one adjustment. */
-    private record PieceScorer(OutputLayer outputLayer, SegmentScores asParagraph, double logOdds)
-            implements SegmentScorer {
+    private record PieceScorer(OutputLayer outputLayer, UnitScores asParagraph, double logOdds) implements UnitScorer {
         @Override
-        public boolean score(int segment, double[] into) {
+        public boolean score(int unit, double[] into) {
             into[0] = logOdds;
             return true;
         }
 
         @Override
-        public Basis basis(int segment) {
+        public Basis basis(int unit) {
             return Basis.SEGMENT;
         }
 
         @Override
-        public Explanation explain(Verdict verdict, int segment, int output) {
-            SegmentPrediction prediction = new SegmentPrediction(asParagraph);
+        public Explanation explain(Verdict verdict, int unit, int output) {
+            UnitPrediction prediction = new UnitPrediction(asParagraph);
             prediction.set(asParagraph, ArticleTopic.NONE);
             Explanation own = prediction.explainOwnScore(verdict);
             List<Reason> reasons = new ArrayList<>(own.reasons());

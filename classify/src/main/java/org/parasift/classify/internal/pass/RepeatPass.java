@@ -7,13 +7,13 @@ import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.PreparedText;
 import org.parasift.classify.internal.score.RepeatScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Copies;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.text.Buffers;
 
 /**
@@ -32,26 +32,26 @@ public final class RepeatPass implements Pass {
 
     private final PreparedText text;
     private final boolean cleansOtherLanguages;
-    private final SegmentScores scores;
-    private final SegmentPrediction candidate;
+    private final UnitScores scores;
+    private final UnitPrediction candidate;
     private final Copies<CharBuffer> copies = new Copies<>();
 
-    /** For each segment, the first one with the same text. */
+    /** For each unit, the first one with the same text. */
     private int[] originals = {};
 
     /** Creates the pass. Unless {@code cleansOtherLanguages}, it leaves articles in other languages whole. */
     public RepeatPass(TextModelScorer textScorer, boolean cleansOtherLanguages) {
         this.cleansOtherLanguages = cleansOtherLanguages;
         this.text = textScorer.text();
-        this.scores = new SegmentScores(textScorer);
+        this.scores = new UnitScores(textScorer);
         OutputLayer outputLayer =
                 OutputLayer.logistic(textScorer.model().outputLayer().labels());
         scores.compute(new RepeatScorer(outputLayer), 0);
-        this.candidate = new SegmentPrediction(scores);
+        this.candidate = new UnitPrediction(scores);
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         if (table.isGarbled() || (table.isOtherLanguage() && !cleansOtherLanguages)) {
             return;
         }
@@ -67,15 +67,15 @@ public final class RepeatPass implements Pass {
         }
     }
 
-    /** Rescores a run of copied segments if it is redundant, and returns their number. */
-    private int readCopy(int original, int copy, SegmentTable table) {
+    /** Rescores a run of copied units if it is redundant, and returns their number. */
+    private int readCopy(int original, int copy, UnitTable table) {
         int count = 0;
         int length = 0;
         while (original + count < copy
                 && copy + count < table.size()
                 && originals[original + count] == originals[copy + count]) {
-            Segment segment = table.get(copy + count++);
-            length += Letters.weightedLength(text.page().chars(), segment.start, segment.end);
+            Unit unit = table.get(copy + count++);
+            length += Letters.weightedLength(text.page().chars(), unit.start, unit.end);
         }
         boolean redundant = isRedundant(original, copy, count, length, table);
         for (int i = 0; redundant && i < count; i++) {
@@ -86,7 +86,7 @@ public final class RepeatPass implements Pass {
         return count;
     }
 
-    private boolean isRedundant(int original, int copy, int count, int length, SegmentTable table) {
+    private boolean isRedundant(int original, int copy, int count, int length, UnitTable table) {
         if (original == 0) {
             return length >= MIN_HEADLINE_LENGTH;
         }
@@ -97,19 +97,19 @@ public final class RepeatPass implements Pass {
                 && !PlaceColumns.isNewPlace(lineBefore(original, table), lineBefore(copy, table));
     }
 
-    private void rescore(Segment segment, SegmentTable table) {
+    private void rescore(Unit unit, UnitTable table) {
         candidate.set(scores, table.filteredTopic());
-        if (candidate.spamProbability() > segment.prediction.spamProbability()) {
-            segment.prediction.set(scores, table.filteredTopic());
-            segment.basis = segment.basis == Basis.JOINED_LINES ? Basis.JOINED_LINES : Basis.PARAGRAPH;
+        if (candidate.spamProbability() > unit.prediction.spamProbability()) {
+            unit.prediction.set(scores, table.filteredTopic());
+            unit.basis = unit.basis == Basis.JOINED_LINES ? Basis.JOINED_LINES : Basis.PARAGRAPH;
         }
     }
 
-    private String lineBefore(int segment, SegmentTable table) {
-        return segment == 0 ? "" : chars(table.get(segment - 1)).toString();
+    private String lineBefore(int unit, UnitTable table) {
+        return unit == 0 ? "" : chars(table.get(unit - 1)).toString();
     }
 
-    private CharBuffer chars(Segment segment) {
-        return CharBuffer.wrap(text.page().chars(), segment.start, segment.length());
+    private CharBuffer chars(Unit unit) {
+        return CharBuffer.wrap(text.page().chars(), unit.start, unit.length());
     }
 }

@@ -6,11 +6,11 @@ import org.parasift.classify.Explanation;
 import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.score.SegmentScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.SegmentScores;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.UnitScores;
 import org.parasift.classify.internal.weights.Logistic;
 import org.parasift.features.Page;
 
@@ -52,17 +52,17 @@ final class ScoredTopic implements ArticleTopic {
     }
 
     @Override
-    public double minimumScore(SegmentScores segment) {
+    public double minimumScore(UnitScores unit) {
         return status == Topic.Status.OFF_TOPIC ? bias - logit : -LIMIT;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, SegmentScores segment) {
+    public Explanation explain(Verdict verdict, UnitScores unit) {
         List<Reason> reasons = status == Topic.Status.OFF_TOPIC
                 ? List.of(new Reason("bias", 1, bias), new Reason("topic", Logistic.of(logit), -logit))
                 : List.of(new Reason("bias", 1, -LIMIT));
-        String spam = segment.scorer().outputLayer().labels().get(1);
-        return new Explanation(verdict, spam, SegmentScorer.TOPIC, minimumScore(segment), reasons);
+        String spam = unit.scorer().outputLayer().labels().get(1);
+        return new Explanation(verdict, spam, UnitScorer.TOPIC, minimumScore(unit), reasons);
     }
 
     @Override

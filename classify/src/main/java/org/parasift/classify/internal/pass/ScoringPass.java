@@ -13,19 +13,19 @@ import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.markup.PageTree;
 import org.parasift.classify.internal.markup.TextPage;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.classify.internal.score.UnknownLanguageScorer;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
-/** Fills the scores of all segments with the scorer that suits the article's language. */
+/** Fills the scores of all units with the scorer that suits the article's language. */
 public final class ScoringPass implements Pass {
-    /** Shorter segments may be menus or headings. */
+    /** Shorter units may be menus or headings. */
     private static final int LONG = 60;
 
     private final TextModelScorer textScorer;
@@ -45,7 +45,7 @@ public final class ScoringPass implements Pass {
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         if (table.isGarbled()) {
             table.score(new UnknownLanguageScorer(unknownLanguage.outputLayer(), Basis.WRONG_CHARSET));
         } else if (table.isOtherLanguage()) {
@@ -56,64 +56,63 @@ public final class ScoringPass implements Pass {
         }
     }
 
-    private void scoreOtherLanguage(SegmentTable table) {
+    private void scoreOtherLanguage(UnitTable table) {
         Article article = textScorer.text().source();
         Layout layout = textScorer.text().layout();
-        // A single segment gives the language-neutral model no evidence.
+        // A single unit gives the language-neutral model no evidence.
         if (languageNeutral.isEmpty() || article == null || layout == null || table.size() < 2) {
             table.score(unknownLanguage);
             return;
         }
         PageTree page = TextPage.of(article, layout);
         table.score(scorerFor(page));
-        if (segments(table).anyMatch(ScoringPass::isLongSpam)) {
+        if (units(table).anyMatch(ScoringPass::isLongSpam)) {
             rescoreWithoutEnglish(table, page);
         }
     }
 
     /** Without prose, the language-neutral model cannot locate a story. */
-    private SegmentScorer scorerFor(PageTree page) {
+    private UnitScorer scorerFor(PageTree page) {
         BlockScores lines = new BlockScores(languageNeutral.orElseThrow().get(), page);
         return lines.hasProse() ? new LanguageNeutralScorer(lines, unknownLanguage.outputLayer()) : unknownLanguage;
     }
 
     /**
-     * Gives long segments the score that they have without the English paragraphs, if it is lower. Next to a script without
+     * Gives long units the score that they have without the English paragraphs, if it is lower. Next to a script without
      * full stops, such as Thai, an English quotation would otherwise pass for the story.
      */
-    private void rescoreWithoutEnglish(SegmentTable table, PageTree page) {
-        List<Segment> own =
-                segments(table).filter(segment -> !isEnglishParagraph(segment)).toList();
+    private void rescoreWithoutEnglish(UnitTable table, PageTree page) {
+        List<Unit> own = units(table).filter(unit -> !isEnglishParagraph(unit)).toList();
         if (own.size() == table.size() || own.isEmpty()) {
             return;
         }
         List<PageTree.Block> blocks =
-                own.stream().map(segment -> page.blocks().get(segment.index)).toList();
-        SegmentScorer scorer = scorerFor(new PageTree(page.elements(), blocks, page.titles(), "", ""));
-        SegmentScores alone = new SegmentScores(textScorer);
+                own.stream().map(unit -> page.blocks().get(unit.index)).toList();
+        UnitScorer scorer = scorerFor(new PageTree(page.elements(), blocks, page.titles(), "", ""));
+        UnitScores alone = new UnitScores(textScorer);
         for (int i = 0; i < own.size(); i++) {
-            Segment segment = own.get(i);
+            Unit unit = own.get(i);
             alone.compute(scorer, i);
-            if (isLongSpam(segment) && alone.logOdds() < segment.scores.logOdds()) {
-                segment.scores.compute(scorer, i);
+            if (isLongSpam(unit) && alone.logOdds() < unit.scores.logOdds()) {
+                unit.scores.compute(scorer, i);
             }
         }
     }
 
-    private static Stream<Segment> segments(SegmentTable table) {
+    private static Stream<Unit> units(UnitTable table) {
         return IntStream.range(0, table.size()).mapToObj(table::get);
     }
 
-    private static boolean isLongSpam(Segment segment) {
-        return segment.length() >= LONG && segment.scores.logOdds() > 0;
+    private static boolean isLongSpam(Unit unit) {
+        return unit.length() >= LONG && unit.scores.logOdds() > 0;
     }
 
-    private boolean isEnglishParagraph(Segment segment) {
+    private boolean isEnglishParagraph(Unit unit) {
         char[] chars = textScorer.text().page().chars();
-        return segment.length() >= LONG
+        return unit.length() >= LONG
                 && englishCheck
                         .orElseThrow()
-                        .measure(chars, segment.start, segment.end)
+                        .measure(chars, unit.start, unit.end)
                         .isEnglish();
     }
 }

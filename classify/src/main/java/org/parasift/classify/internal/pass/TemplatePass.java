@@ -11,18 +11,18 @@ import org.parasift.classify.Topic;
 import org.parasift.classify.internal.score.OutputLayer;
 import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.template.TemplateIndex;
 import org.parasift.classify.internal.template.TemplateKeys;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * Overrides the decisions on segments that match a site template. A segment of several lines is dropped only if all of them
+ * Overrides the decisions on units that match a site template. A unit of several lines is dropped only if all of them
  * match, so a recurring fragment is never cut out of a sentence. An article that is removed as a whole stays removed.
  */
 public final class TemplatePass implements Pass {
@@ -41,7 +41,7 @@ public final class TemplatePass implements Pass {
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         Article article = table.source();
         if (article == null
                 || !index.covers(table.settings().site())
@@ -53,11 +53,11 @@ public final class TemplatePass implements Pass {
         long headline = keys.key(Match.WORDS);
         int first = 0;
         for (int end = 1; end <= table.lines(); end++) {
-            Segment segment = table.ofLine(first);
-            if (end == table.lines() || table.ofLine(end).index != segment.index) {
-                Template template = find(table, segment, article, first, end, headline);
+            Unit unit = table.ofLine(first);
+            if (end == table.lines() || table.ofLine(end).index != unit.index) {
+                Template template = find(table, unit, article, first, end, headline);
                 if (template != null) {
-                    apply(template, segment);
+                    apply(template, unit);
                 }
                 first = end;
             }
@@ -66,10 +66,8 @@ public final class TemplatePass implements Pass {
     }
 
     /** Returns a template that keeps any of the lines, or else the first of those that drop all of them, or null. */
-    private @Nullable Template find(
-            SegmentTable table, Segment segment, Article article, int first, int end, long headline) {
-        if (segment.decision == Decision.DROP
-                && (segment.basis == Basis.SUBJECT || segment.basis == Basis.ERROR_PAGE)) {
+    private @Nullable Template find(UnitTable table, Unit unit, Article article, int first, int end, long headline) {
+        if (unit.decision == Decision.DROP && (unit.basis == Basis.SUBJECT || unit.basis == Basis.ERROR_PAGE)) {
             return null;
         }
         Template dropping = null;
@@ -77,7 +75,7 @@ public final class TemplatePass implements Pass {
         for (int line = first; line < end; line++) {
             Paragraph paragraph = article.paragraphs().get(line);
             keys.open(article.text(), paragraph.start(), paragraph.end());
-            Template template = index.find(table.settings().site(), keys, score(segment));
+            Template template = index.find(table.settings().site(), keys, score(unit));
             if (template != null && template.action() == Action.KEEP) {
                 return template;
             }
@@ -88,16 +86,16 @@ public final class TemplatePass implements Pass {
         return allDropped ? dropping : null;
     }
 
-    private void apply(Template template, Segment segment) {
-        List<String> labels = segment.prediction.labels();
-        double spam = logOdds(template, score(segment));
-        SegmentScores scores = new SegmentScores(textScorer);
+    private void apply(Template template, Unit unit) {
+        List<String> labels = unit.prediction.labels();
+        double spam = logOdds(template, score(unit));
+        UnitScores scores = new UnitScores(textScorer);
         TemplateScorer scorer =
-                new TemplateScorer(OutputLayer.logistic(labels), template, spamLabel(segment) == 1 ? spam : -spam);
-        scores.compute(scorer, segment.index);
-        segment.prediction.set(scores, ArticleTopic.NONE);
-        segment.basis = Basis.TEMPLATE;
-        segment.decision = template.action() == Action.DROP ? Decision.DROP : Decision.KEEP;
+                new TemplateScorer(OutputLayer.logistic(labels), template, spamLabel(unit) == 1 ? spam : -spam);
+        scores.compute(scorer, unit.index);
+        unit.prediction.set(scores, ArticleTopic.NONE);
+        unit.basis = Basis.TEMPLATE;
+        unit.decision = template.action() == Action.DROP ? Decision.DROP : Decision.KEEP;
     }
 
     /** Returns the log-odds of spam. A template that drops a line despite a low probability was edited by hand. */
@@ -109,12 +107,12 @@ public final class TemplatePass implements Pass {
         return Math.min(CERTAIN, StrictMath.log(probability / (1 - probability)));
     }
 
-    private double score(Segment segment) {
-        return segment.prediction.probabilities()[spamLabel(segment)];
+    private double score(Unit unit) {
+        return unit.prediction.probabilities()[spamLabel(unit)];
     }
 
     /** The markup model's labels need not include the text model's, but its second one is always spam. */
-    private int spamLabel(Segment segment) {
-        return segment.prediction.labels().get(0).equals(dropLabel) ? 0 : 1;
+    private int spamLabel(Unit unit) {
+        return unit.prediction.labels().get(0).equals(dropLabel) ? 0 : 1;
     }
 }

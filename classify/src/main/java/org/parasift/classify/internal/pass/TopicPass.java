@@ -8,17 +8,17 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.Letters;
 import org.parasift.classify.internal.score.LanguageNeutralScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentPrediction;
-import org.parasift.classify.internal.segment.SegmentScores;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.topic.TopicClassifier;
 import org.parasift.classify.internal.topic.TopicScorer;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.classify.internal.unit.UnitScores;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.features.Page;
 
-/** Estimates the topic of an article from its title and its story, which is the segments that their own scores keep. */
+/** Estimates the topic of an article from its title and its story, which is the units that their own scores keep. */
 public final class TopicPass implements Pass {
     /** A shorter text in another language may be identified, but says too little about its topic. */
     private static final int MIN_LENGTH = 100;
@@ -28,7 +28,7 @@ public final class TopicPass implements Pass {
     private final DecisionPolicy policy;
     private final Page page;
     private final ScoredTopic topic;
-    private final SegmentPrediction ownPrediction;
+    private final UnitPrediction ownPrediction;
     private final BitSet story = new BitSet();
     private final IntPredicate isStory = story::get;
 
@@ -39,11 +39,11 @@ public final class TopicPass implements Pass {
         this.policy = policy;
         this.page = textScorer.text().page();
         this.topic = new ScoredTopic(classifier, page, isStory);
-        this.ownPrediction = new SegmentPrediction(new SegmentScores(textScorer));
+        this.ownPrediction = new UnitPrediction(new UnitScores(textScorer));
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         selectStory(table);
         String title = table.settings().title();
         String language = language(table, title);
@@ -55,8 +55,8 @@ public final class TopicPass implements Pass {
         }
     }
 
-    /** Selects all segments if none is kept. Topic models without a multilingual part were trained on whole texts. */
-    private void selectStory(SegmentTable table) {
+    /** Selects all units if none is kept. Topic models without a multilingual part were trained on whole texts. */
+    private void selectStory(UnitTable table) {
         story.clear();
         if (classifier.isMultilingual() && !table.isAllStory()) {
             for (int i = 0; i < table.size(); i++) {
@@ -68,14 +68,14 @@ public final class TopicPass implements Pass {
         }
     }
 
-    private boolean isKept(Segment segment) {
-        ownPrediction.set(segment.scores, ArticleTopic.NONE);
+    private boolean isKept(Unit unit) {
+        ownPrediction.set(unit.scores, ArticleTopic.NONE);
         // A threshold below 0.5 does not take text away from the topic model, except in the language-neutral model.
-        boolean looksLikeSpam = ownPrediction.isSpam() || segment.scores.scorer() instanceof LanguageNeutralScorer;
+        boolean looksLikeSpam = ownPrediction.isSpam() || unit.scores.scorer() instanceof LanguageNeutralScorer;
         return !looksLikeSpam || policy.decide(ownPrediction.spamProbability()) != Decision.DROP;
     }
 
-    private String language(SegmentTable table, String title) {
+    private String language(UnitTable table, String title) {
         if (!table.isOtherLanguage()) {
             return LanguageDetector.ENGLISH;
         }

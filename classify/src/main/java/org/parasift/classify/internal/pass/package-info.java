@@ -4,13 +4,13 @@
  * <p>They run in this order:
  *
  * <ol>
- *   <li>{@code LayoutSegmentation} or {@code LineSegmentation}
+ *   <li>{@code LayoutPass} or {@code LinePass}
  *   <li>{@code LanguagePass}
  *   <li>{@code ScoringPass}
  *   <li>{@code TopicPass}
  *   <li>{@code PredictionPass}
  *   <li>the rescoring passes: {@code ForeignParagraphPass}, {@code ErrorPagePass}, {@code StorySentencePass},
- *       {@code LongParagraphPass} and {@code EnglishParagraphPass}
+ *       {@code LongParagraphPass}, {@code EnglishParagraphPass} and {@code RepeatPass}
  *   <li>{@code DecisionPass}
  *   <li>{@code TemplatePass}
  * </ol>

@@ -9,11 +9,11 @@ import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.pass.PieceDecisions;
 import org.parasift.classify.internal.score.MarkupScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
-import org.parasift.classify.internal.segment.ArticleSettings;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.segmenter.LineDivider;
+import org.parasift.classify.internal.unit.ArticleSettings;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 
 /**
@@ -25,8 +25,8 @@ public final class Analyzer implements ArticleAnalyzer {
     private final TextModelScorer scorer;
     private final Passes passes;
     private final Optional<EnglishCheck> englishCheck;
-    private final SegmentTable textTable;
-    private final SegmentTable pageTable;
+    private final UnitTable textTable;
+    private final UnitTable pageTable;
     private final Optional<SegmentAnalyzer> segmentAnalyzer;
 
     /** The article in {@link #textTable} or the page in {@link #pageTable}, or null if nothing is cached. */
@@ -41,8 +41,8 @@ public final class Analyzer implements ArticleAnalyzer {
         this.passes = generation.passes(model, scorer);
         this.englishCheck = model.language().map(LanguageDetector::englishCheck);
         this.textTable =
-                new SegmentTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
-        this.pageTable = new SegmentTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
+                new UnitTable(scorer, model.text().outputLayer().labels().size(), model.filtersTopic());
+        this.pageTable = new UnitTable(scorer, MarkupScorer.LABELS.size(), model.filtersTopic());
         this.segmentAnalyzer = model.segmenter()
                 .map(segmenter -> new SegmentAnalyzer(
                         new LineDivider(segmenter.gaps(), segmenter.margins(), englishCheck.orElseThrow()),
@@ -51,7 +51,7 @@ public final class Analyzer implements ArticleAnalyzer {
     }
 
     @Override
-    public SegmentTable analyze(Article article, ArticleSettings settings) {
+    public UnitTable analyze(Article article, ArticleSettings settings) {
         boolean scored = isCached(article) && textTable.settings().givesSameScores(settings);
         if (scored && textTable.settings().anyTopic() == settings.anyTopic()) {
             return textTable;
@@ -76,7 +76,7 @@ public final class Analyzer implements ArticleAnalyzer {
     /** Returns the segments of the article or page whose table was returned last. The blocks of a page are not divided. */
     @Override
     @SuppressWarnings("ReferenceEquality") // there are only two tables
-    public List<ScoredSegment> segments(SegmentTable table) {
+    public List<ScoredSegment> segments(UnitTable table) {
         Article article = Objects.requireNonNull(table.source());
         if (segmentAnalyzer.isEmpty() || table == pageTable) {
             return SegmentAnalyzer.wholeLines(article, table);
@@ -93,7 +93,7 @@ public final class Analyzer implements ArticleAnalyzer {
     }
 
     /** Classifies the blocks of a web page. The table has the topic even if the filter is off. */
-    public SegmentTable analyze(ScoredPage page, ArticleSettings settings) {
+    public UnitTable analyze(ScoredPage page, ArticleSettings settings) {
         if (isCached(page) && pageTable.settings().equals(settings)) {
             return pageTable;
         }
@@ -143,14 +143,14 @@ public final class Analyzer implements ArticleAnalyzer {
     }
 
     /** Classifies a text as one paragraph. */
-    public SegmentTable analyze(String text, ArticleSettings settings) {
+    public UnitTable analyze(String text, ArticleSettings settings) {
         discard();
         scorer.text().open(text);
         return analyzeOpenText(passes, settings);
     }
 
     /** Classifies a range of characters as one paragraph. */
-    public SegmentTable analyze(char[] text, int from, int to, ArticleSettings settings) {
+    public UnitTable analyze(char[] text, int from, int to, ArticleSettings settings) {
         discard();
         scorer.text().open(text, from, to);
         return analyzeOpenText(passes, settings);
@@ -165,26 +165,26 @@ public final class Analyzer implements ArticleAnalyzer {
             table.score(scorer);
         };
         Passes unrescored = new Passes(
-                passes.segmentation(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP, Pass.SKIP);
+                passes.layout(), passes.language(), scoring, passes.topic(), List.of(), Pass.SKIP, Pass.SKIP);
         return analyzeOpenText(unrescored, ArticleSettings.DEFAULT)
                 .get(0)
                 .prediction
                 .probabilities();
     }
 
-    private SegmentTable analyzeOpenText(Passes selected, ArticleSettings settings) {
+    private UnitTable analyzeOpenText(Passes selected, ArticleSettings settings) {
         textTable.reset(settings);
         selected.run(textTable);
         return textTable;
     }
 
     /** Returns the table that every article and single text is analyzed in. */
-    public SegmentTable textTable() {
+    public UnitTable textTable() {
         return textTable;
     }
 
     /** Returns the topic of the table that was returned last, computing it if the filter is off. */
-    public ArticleTopic topic(SegmentTable table) {
+    public ArticleTopic topic(UnitTable table) {
         passes.findTopic(table);
         return table.topic();
     }

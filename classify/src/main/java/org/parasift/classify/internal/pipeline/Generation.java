@@ -15,8 +15,8 @@ import org.parasift.classify.internal.pass.EnglishParagraphPass;
 import org.parasift.classify.internal.pass.ErrorPagePass;
 import org.parasift.classify.internal.pass.ForeignParagraphPass;
 import org.parasift.classify.internal.pass.LanguagePass;
-import org.parasift.classify.internal.pass.LayoutSegmentation;
-import org.parasift.classify.internal.pass.LineSegmentation;
+import org.parasift.classify.internal.pass.LayoutPass;
+import org.parasift.classify.internal.pass.LinePass;
 import org.parasift.classify.internal.pass.LongParagraphPass;
 import org.parasift.classify.internal.pass.RepeatPass;
 import org.parasift.classify.internal.pass.ScoringPass;
@@ -31,13 +31,13 @@ import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModelScorer;
 import org.parasift.classify.internal.score.TreeScorer;
-import org.parasift.classify.internal.segment.Pass;
 import org.parasift.classify.internal.segmenter.LearnedJoiner;
 import org.parasift.classify.internal.segmenter.Segmenter;
 import org.parasift.classify.internal.text.JoiningRules;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.LineJoiner;
 import org.parasift.classify.internal.text.PlaceColumns;
+import org.parasift.classify.internal.unit.Pass;
 
 /**
  * Selects the passes and score adjustments for each kind of model. A stored model must keep its predictions, so add a
@@ -89,7 +89,7 @@ public enum Generation {
     /** Creates the passes that classify the text of a scorer. */
     Passes passes(CompiledModel model, TextModelScorer scorer) {
         return new Passes(
-                segmentation(model, scorer.text()),
+                layout(model, scorer.text()),
                 language(model, scorer.text()),
                 new ScoringPass(scorer, model.languageNeutral(), model.language()),
                 topic(model, scorer),
@@ -98,14 +98,14 @@ public enum Generation {
                 templates(model, scorer));
     }
 
-    private Pass segmentation(CompiledModel model, PreparedText text) {
+    private Pass layout(CompiledModel model, PreparedText text) {
         return switch (this) {
-            case GENERAL -> new LineSegmentation(text);
-            case NEWS_1 -> new LayoutSegmentation(text, LegacyLayout::ofPlainText);
-            case NEWS_2 -> new LayoutSegmentation(text, LegacyLayout::ofMarkdown);
+            case GENERAL -> new LinePass(text);
+            case NEWS_1 -> new LayoutPass(text, LegacyLayout::ofPlainText);
+            case NEWS_2 -> new LayoutPass(text, LegacyLayout::ofMarkdown);
             case NEWS_3, NEWS_4 -> {
                 LineJoiner joiner = joiner(model);
-                yield new LayoutSegmentation(text, article -> new Layout(article, joiner));
+                yield new LayoutPass(text, article -> new Layout(article, joiner));
             }
         };
     }

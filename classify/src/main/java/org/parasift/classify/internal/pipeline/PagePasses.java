@@ -6,18 +6,18 @@ import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.score.MarkupScorer;
-import org.parasift.classify.internal.segment.ArticleTopic;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.ArticleTopic;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.classify.internal.weights.Logistic;
 
 /**
- * The passes for one web page, whose segments are its blocks. The markup model scores them. The topic, error pages and
+ * The passes for one web page, whose units are its blocks. The markup model scores them. The topic, error pages and
  * blocks without informative markup come from the finished table of the page's {@link PageStory}.
  *
  * @param storyTable the analysis of the story as plain text
  */
-record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
+record PagePasses(ScoredPage page, PageStory story, UnitTable storyTable) {
     /** Returns the passes, given those of the text model, which also decide the blocks. */
     Passes with(Passes text) {
         return new Passes(
@@ -30,14 +30,14 @@ record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
                 text.templates());
     }
 
-    private void copyLanguage(SegmentTable table) {
+    private void copyLanguage(UnitTable table) {
         table.setOtherLanguage(!story.isEnglish());
         if (!isMistakenForEnglish()) {
             table.setLanguage(storyTable::language);
         }
     }
 
-    private void copyTopic(SegmentTable table) {
+    private void copyTopic(UnitTable table) {
         table.setTopic(isMistakenForEnglish() ? ArticleTopic.NONE : storyTable.topic());
     }
 
@@ -47,34 +47,34 @@ record PagePasses(ScoredPage page, PageStory story, SegmentTable storyTable) {
     }
 
     /** Lets the text model decide the English blocks about which the markup says nothing. */
-    private void rescoreUnmarkedBlocks(SegmentTable table) {
+    private void rescoreUnmarkedBlocks(UnitTable table) {
         if (!story.isWholePage() || table.isOtherLanguage()) {
             return;
         }
         BlockScores blocks = page.scorer().blocks();
         for (int block = 0; block < table.size(); block++) {
-            Segment asText = storyTable.ofLine(block);
+            Unit asText = storyTable.ofLine(block);
             if (blocks.isUnmarked(block) && asText.prediction.labels().equals(MarkupScorer.LABELS)) {
-                Segment segment = table.get(block);
-                segment.adopt(asText);
-                segment.markupStoryProbability = Logistic.of(-blocks.score(block, false));
+                Unit unit = table.get(block);
+                unit.adopt(asText);
+                unit.markupStoryProbability = Logistic.of(-blocks.score(block, false));
             }
         }
     }
 
     /** Drops every block if the story is an error message or a bot check. */
-    private void rescoreErrorPage(SegmentTable table) {
+    private void rescoreErrorPage(UnitTable table) {
         if (!story.mayBeErrorPage()) {
             return;
         }
         IntStream.range(0, storyTable.size())
                 .mapToObj(storyTable::get)
-                .filter(segment -> segment.basis == Basis.ERROR_PAGE && segment.decision == Decision.DROP)
+                .filter(unit -> unit.basis == Basis.ERROR_PAGE && unit.decision == Decision.DROP)
                 .findFirst()
                 .ifPresent(message -> adoptEverywhere(message, table));
     }
 
-    private static void adoptEverywhere(Segment source, SegmentTable table) {
+    private static void adoptEverywhere(Unit source, UnitTable table) {
         for (int block = 0; block < table.size(); block++) {
             table.get(block).adopt(source);
         }

@@ -2,35 +2,29 @@ package org.parasift.classify.internal.pipeline;
 
 import java.util.List;
 import org.parasift.classify.internal.pass.PredictionPass;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.SegmentTable;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 
 /**
  * The passes of a prediction, for one thread. {@link #run} has their order, which is the same for English text, other
  * languages and web pages. {@link Generation} supplies the passes for text, and {@link PagePasses} those for pages.
  *
- * @param segmentation adds the rows
+ * @param layout adds the rows
  * @param language records the article's language
- * @param scoring gives each segment its own scores
+ * @param scoring gives each unit its own scores
  * @param topic records the article's topic
  * @param rescoring revises predictions, in order
- * @param decision keeps, drops or marks each segment for review
+ * @param decision keeps, drops or marks each unit for review
  * @param templates overrides the decisions on lines that recur on the site
  */
 record Passes(
-        Pass segmentation,
-        Pass language,
-        Pass scoring,
-        Pass topic,
-        List<Pass> rescoring,
-        Pass decision,
-        Pass templates) {
+        Pass layout, Pass language, Pass scoring, Pass topic, List<Pass> rescoring, Pass decision, Pass templates) {
     private static final Pass PREDICTION = new PredictionPass();
 
     /** Fills a table. If only its topic filter has been switched since the last run, the scores and topic are reused. */
-    void run(SegmentTable table) {
+    void run(UnitTable table) {
         if (!table.isScored()) {
-            segmentation.run(table);
+            layout.run(table);
             language.run(table);
             scoring.run(table);
         }
@@ -46,14 +40,14 @@ record Passes(
     }
 
     /** Records the topic of an article without boilerplate, which needs no scores. */
-    void runForTopicOnly(SegmentTable table) {
-        segmentation.run(table);
+    void runForTopicOnly(UnitTable table) {
+        layout.run(table);
         language.run(table);
         findTopic(table);
     }
 
     /** Records the topic unless the table already has it. */
-    void findTopic(SegmentTable table) {
+    void findTopic(UnitTable table) {
         if (!table.hasTopic()) {
             topic.run(table);
         }

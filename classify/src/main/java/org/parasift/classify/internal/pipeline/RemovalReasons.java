@@ -11,7 +11,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.pass.PieceDecisions;
 import org.parasift.classify.internal.score.TemplateScorer;
-import org.parasift.classify.internal.segment.SegmentPrediction;
+import org.parasift.classify.internal.unit.UnitPrediction;
 
 /** Describes why a paragraph was removed, as a short phrase that reports can group by. */
 public final class RemovalReasons {
@@ -36,7 +36,7 @@ public final class RemovalReasons {
     }
 
     /** Returns the reason that the scores of a dropped segment give. */
-    public static String of(Verdict verdict, SegmentPrediction prediction, String dropLabel) {
+    public static String of(Verdict verdict, UnitPrediction prediction, String dropLabel) {
         if (prediction.scores().scorer() instanceof TemplateScorer scorer) {
             return scorer.template().reason();
         }

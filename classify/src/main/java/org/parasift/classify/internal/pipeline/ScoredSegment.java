@@ -1,6 +1,6 @@
 package org.parasift.classify.internal.pipeline;
 
-import org.parasift.classify.internal.segment.Segment;
+import org.parasift.classify.internal.unit.Unit;
 import org.parasift.text.Paragraph;
 
 /**
@@ -8,9 +8,9 @@ import org.parasift.text.Paragraph;
  *
  * @param span the offsets of the segment, with the index and block of its line
  */
-public record ScoredSegment(Paragraph span, Segment row) {
+public record ScoredSegment(Paragraph span, Unit row) {
     /** Returns a segment of a line. */
-    static ScoredSegment of(Paragraph line, int start, int end, Segment row) {
+    static ScoredSegment of(Paragraph line, int start, int end, Unit row) {
         return new ScoredSegment(new Paragraph(line.index(), line.block(), start, end), row);
     }
 }

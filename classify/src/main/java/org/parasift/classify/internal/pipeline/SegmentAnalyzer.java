@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 import org.parasift.classify.internal.pass.PieceDecisions;
-import org.parasift.classify.internal.segment.Segment;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.segmenter.DividedArticle;
 import org.parasift.classify.internal.segmenter.LineDivider;
 import org.parasift.classify.internal.segmenter.LineDivider.Scope;
 import org.parasift.classify.internal.segmenter.Piece;
 import org.parasift.classify.internal.segmenter.PieceGroups;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
@@ -30,8 +30,8 @@ final class SegmentAnalyzer {
     private static final double SUSPECTED = 0.5;
 
     /** Orders predictions so that kept ones come first, and then by their spam probability. */
-    private static final Comparator<Segment> MOST_LIKE_STORY = Comparator.comparing(
-                    (Segment row) -> row.decision == Decision.DROP)
+    private static final Comparator<Unit> MOST_LIKE_STORY = Comparator.comparing(
+                    (Unit row) -> row.decision == Decision.DROP)
             .thenComparingDouble(row -> row.prediction.spamProbability());
 
     private final LineDivider divider;
@@ -56,7 +56,7 @@ final class SegmentAnalyzer {
     }
 
     /** Returns the segments of an article, given the analysis of its lines. They are valid until the next call. */
-    List<ScoredSegment> analyze(Article article, SegmentTable lines) {
+    List<ScoredSegment> analyze(Article article, UnitTable lines) {
         DividedArticle literal = DividedArticle.atLiteralBreaks(article, line -> scope(lines, line) != Scope.NONE);
         if (literal.isDivided()) {
             return settle(article, lines, betweenLiteralBreaks(literal, lines));
@@ -66,7 +66,7 @@ final class SegmentAnalyzer {
     }
 
     /** Returns one segment per line. */
-    static List<ScoredSegment> wholeLines(Article article, SegmentTable lines) {
+    static List<ScoredSegment> wholeLines(Article article, UnitTable lines) {
         List<ScoredSegment> segments = new ArrayList<>(lines.lines());
         for (Paragraph line : article.paragraphs()) {
             segments.add(new ScoredSegment(line, lines.ofLine(line.index())));
@@ -81,8 +81,8 @@ final class SegmentAnalyzer {
         }
     }
 
-    private static Scope scope(SegmentTable lines, int line) {
-        Segment row = lines.ofLine(line);
+    private static Scope scope(UnitTable lines, int line) {
+        Unit row = lines.ofLine(line);
         if (row.decision == Decision.DROP || row.basis == Basis.TEMPLATE || lines.isGarbled()) {
             return Scope.NONE;
         }
@@ -102,13 +102,13 @@ final class SegmentAnalyzer {
     }
 
     /** The topic has been decided for the article as it was given. */
-    private SegmentTable analyzeRestored(DividedArticle divided, SegmentTable lines) {
+    private UnitTable analyzeRestored(DividedArticle divided, UnitTable lines) {
         return restoredAnalyzer().analyze(divided.restored(), lines.settings().withAnyTopic(true));
     }
 
     /** Gives the same segments as the article would have with real line breaks. */
-    private List<ScoredSegment> betweenLiteralBreaks(DividedArticle literal, SegmentTable lines) {
-        SegmentTable table = analyzeRestored(literal, lines);
+    private List<ScoredSegment> betweenLiteralBreaks(DividedArticle literal, UnitTable lines) {
+        UnitTable table = analyzeRestored(literal, lines);
         PieceGroups groups = new PieceGroups(literal, line -> table.ofLine(line).index);
         List<ScoredSegment> segments = new ArrayList<>();
         int shift = 0;
@@ -118,15 +118,15 @@ final class SegmentAnalyzer {
             Piece piece = literal.pieces().get(span.index());
             shift = span.index() == previous ? shift : piece.start() - span.start();
             previous = span.index();
-            Segment row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.row();
+            Unit row = groups.spansLines(span.index()) ? lines.ofLine(piece.line()) : restored.row();
             Paragraph line = literal.source().paragraphs().get(piece.line());
             segments.add(ScoredSegment.of(line, span.start() + shift, span.end() + shift, row));
         }
         return segments;
     }
 
-    private List<ScoredSegment> predicted(DividedArticle divided, SegmentTable lines) {
-        SegmentTable table = analyzeRestored(divided, lines);
+    private List<ScoredSegment> predicted(DividedArticle divided, UnitTable lines) {
+        UnitTable table = analyzeRestored(divided, lines);
         PieceGroups groups = new PieceGroups(divided, line -> table.ofLine(line).index);
         BitSet continuations = decisions.decide(divided.source(), groups, table, lines);
         List<Piece> pieces = groups.pieces();
@@ -136,8 +136,8 @@ final class SegmentAnalyzer {
             end = continuations.nextClearBit(first + 1);
             Piece piece = pieces.get(first);
             Paragraph line = divided.source().paragraphs().get(piece.line());
-            Segment lineRow = lines.ofLine(line.index());
-            Segment row = IntStream.range(first, end)
+            Unit lineRow = lines.ofLine(line.index());
+            Unit row = IntStream.range(first, end)
                     .map(groups::restoredLine)
                     .mapToObj(restored -> piece.kind() == Piece.Kind.LINE || groups.spansLines(restored)
                             ? lineRow
@@ -159,7 +159,7 @@ final class SegmentAnalyzer {
     }
 
     /** Makes the segments agree with their lines. A line without segments stays whole. */
-    private static List<ScoredSegment> settle(Article article, SegmentTable lines, List<ScoredSegment> segments) {
+    private static List<ScoredSegment> settle(Article article, UnitTable lines, List<ScoredSegment> segments) {
         List<ScoredSegment> settled = new ArrayList<>(segments.size());
         int first = 0;
         for (Paragraph line : article.paragraphs()) {
@@ -168,7 +168,7 @@ final class SegmentAnalyzer {
                 end++;
             }
             List<ScoredSegment> own = segments.subList(first, end);
-            Segment row = lines.ofLine(line.index());
+            Unit row = lines.ofLine(line.index());
             if (own.size() <= 1 || scope(lines, line.index()) == Scope.NONE || !keepsSegment(own)) {
                 settled.add(new ScoredSegment(line, row));
             } else {
@@ -185,15 +185,15 @@ final class SegmentAnalyzer {
      * takes effect, the segment that is most like story text is then kept.
      */
     private static boolean keepsSegment(List<ScoredSegment> segments) {
-        List<Segment> rows = segments.stream().map(ScoredSegment::row).toList();
-        Segment best = Collections.min(rows, MOST_LIKE_STORY);
+        List<Unit> rows = segments.stream().map(ScoredSegment::row).toList();
+        Unit best = Collections.min(rows, MOST_LIKE_STORY);
         if (best.decision == Decision.DROP && rows.stream().anyMatch(row -> row.basis == Basis.TEMPLATE)) {
             best.decision = Decision.REVIEW;
         }
         return best.decision != Decision.DROP;
     }
 
-    private static void inheritTopicReview(Segment line, Segment piece) {
+    private static void inheritTopicReview(Unit line, Unit piece) {
         if (line.basis == Basis.SUBJECT && piece.decision == Decision.KEEP) {
             piece.decision = line.decision;
             piece.basis = line.basis;

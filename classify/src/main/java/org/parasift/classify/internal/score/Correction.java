@@ -40,7 +40,7 @@ public record Correction(double scale, double bias, LinearWeights weights, boole
 
     @Override
     public void explain(ScoredParagraph paragraph, int output, List<Reason> reasons) {
-        if (output >= SegmentScorer.TOPIC) {
+        if (output >= UnitScorer.TOPIC) {
             return;
         }
         FeatureVector features = paragraph.features;

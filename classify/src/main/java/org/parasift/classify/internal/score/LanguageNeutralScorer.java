@@ -12,21 +12,21 @@ import org.parasift.classify.internal.markup.BlockScores;
  * @param lines the results of the language-neutral model
  * @param outputLayer an uncalibrated layer with the labels of the text model
  */
-public record LanguageNeutralScorer(BlockScores lines, OutputLayer outputLayer) implements SegmentScorer {
+public record LanguageNeutralScorer(BlockScores lines, OutputLayer outputLayer) implements UnitScorer {
     @Override
-    public boolean score(int segment, double[] into) {
-        into[0] = lines.score(segment, false);
+    public boolean score(int unit, double[] into) {
+        into[0] = lines.score(unit, false);
         return true;
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         return Basis.LANGUAGE_NEUTRAL;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
+    public Explanation explain(Verdict verdict, int unit, int output) {
         String spam = outputLayer.labels().get(1);
-        return new Explanation(verdict, spam, output, lines.score(segment, false), lines.reasons(segment, false));
+        return new Explanation(verdict, spam, output, lines.score(unit, false), lines.reasons(unit, false));
     }
 }

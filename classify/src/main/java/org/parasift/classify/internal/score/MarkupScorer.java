@@ -12,15 +12,15 @@ import org.parasift.classify.internal.markup.BlockScores;
  * @param blocks the results of the markup model
  * @param bodyOnly whether the headline, standfirst and captions count as spam
  */
-public record MarkupScorer(BlockScores blocks, boolean bodyOnly) implements SegmentScorer {
+public record MarkupScorer(BlockScores blocks, boolean bodyOnly) implements UnitScorer {
     /** The labels of every markup model. */
     public static final List<String> LABELS = List.of("on-topic", "spam");
 
     private static final OutputLayer OUTPUT_LAYER = OutputLayer.logistic(LABELS);
 
     @Override
-    public boolean score(int segment, double[] into) {
-        into[0] = blocks.score(segment, bodyOnly);
+    public boolean score(int unit, double[] into) {
+        into[0] = blocks.score(unit, bodyOnly);
         return true;
     }
 
@@ -30,14 +30,14 @@ public record MarkupScorer(BlockScores blocks, boolean bodyOnly) implements Segm
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         return Basis.PARAGRAPH;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
+    public Explanation explain(Verdict verdict, int unit, int output) {
         return new Explanation(
-                verdict, LABELS.get(1), output, blocks.score(segment, bodyOnly), blocks.reasons(segment, bodyOnly));
+                verdict, LABELS.get(1), output, blocks.score(unit, bodyOnly), blocks.reasons(unit, bodyOnly));
     }
 
     @Override

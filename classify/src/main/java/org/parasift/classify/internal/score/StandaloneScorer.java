@@ -10,8 +10,8 @@ import org.parasift.classify.internal.text.Layout;
 import org.parasift.features.LineMemory;
 import org.parasift.text.Article;
 
-/** Scores an English segment as an article of its own, because the text model cannot read the segments around it. */
-public final class StandaloneScorer implements SegmentScorer {
+/** Scores an English unit as an article of its own, because the text model cannot read the units around it. */
+public final class StandaloneScorer implements UnitScorer {
     /** The log-odds that are added because most English lines in an article in another language are boilerplate. */
     private static final double PRIOR = 1;
 
@@ -25,15 +25,15 @@ public final class StandaloneScorer implements SegmentScorer {
     }
 
     @Override
-    public boolean score(int segment, double[] into) {
-        open(segment);
+    public boolean score(int unit, double[] into) {
+        open(unit);
         boolean knowsFeatures = single.score(0, into);
         into[BOILERPLATE] += PRIOR;
         return knowsFeatures;
     }
 
-    private void open(int segment) {
-        Article line = Article.of("", List.of(article.page().paragraphText(segment)));
+    private void open(int unit) {
+        Article line = Article.of("", List.of(article.page().paragraphText(unit)));
         single.text().open(line, new Layout(line));
         single.start(LineMemory.siteKey(""));
     }
@@ -44,13 +44,13 @@ public final class StandaloneScorer implements SegmentScorer {
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         return Basis.PARAGRAPH;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
-        open(segment);
+    public Explanation explain(Verdict verdict, int unit, int output) {
+        open(unit);
         Explanation alone = single.explain(verdict, 0, output);
         List<Reason> reasons = new ArrayList<>(alone.reasons());
         reasons.add(new Reason("language:english-line", 1, PRIOR));

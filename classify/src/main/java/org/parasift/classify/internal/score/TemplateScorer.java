@@ -8,25 +8,25 @@ import org.parasift.classify.Template;
 import org.parasift.classify.Verdict;
 
 /**
- * Scores a segment by the site template that it matches.
+ * Scores a unit by the site template that it matches.
  *
  * @param outputLayer an uncalibrated layer with two labels
  * @param logOdds the log-odds of the second label
  */
-public record TemplateScorer(OutputLayer outputLayer, Template template, double logOdds) implements SegmentScorer {
+public record TemplateScorer(OutputLayer outputLayer, Template template, double logOdds) implements UnitScorer {
     @Override
-    public boolean score(int segment, double[] into) {
+    public boolean score(int unit, double[] into) {
         into[0] = logOdds;
         return true;
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         return Basis.TEMPLATE;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
+    public Explanation explain(Verdict verdict, int unit, int output) {
         List<Reason> reasons = List.of(
                 new Reason("bias", 1, 0), new Reason("template:" + template.reason(), template.fraction(), logOdds));
         return new Explanation(verdict, outputLayer.labels().get(1), output, logOdds, reasons);

@@ -8,7 +8,7 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.text.Layout;
 
 /** Scores the paragraphs of a {@link PreparedText} with a text model. Scoring allocates nothing. Owned by one thread. */
-public final class TextModelScorer implements SegmentScorer {
+public final class TextModelScorer implements UnitScorer {
     private final TextModel model;
     private final PreparedText text;
     private final Scorer.Worker worker;
@@ -49,23 +49,23 @@ public final class TextModelScorer implements SegmentScorer {
     }
 
     @Override
-    public boolean score(int segment, double[] into) {
-        compute(segment);
+    public boolean score(int unit, double[] into) {
+        compute(unit);
         System.arraycopy(paragraph.scores, 0, into, 0, paragraph.scores.length);
         return worker.knowsFeatures();
     }
 
-    private void compute(int segment) {
-        paragraph.index = segment;
-        worker.score(segment, paragraph.scores);
+    private void compute(int unit) {
+        paragraph.index = unit;
+        worker.score(unit, paragraph.scores);
         for (ScoreAdjustment adjustment : adjustments) {
             adjustment.adjust(paragraph);
         }
     }
 
     @Override
-    public boolean reliesOnVectors(int segment) {
-        return worker.reliesOnVectors(segment);
+    public boolean reliesOnVectors(int unit) {
+        return worker.reliesOnVectors(unit);
     }
 
     @Override
@@ -79,15 +79,15 @@ public final class TextModelScorer implements SegmentScorer {
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         Layout layout = text.layout();
-        return layout != null && layout.linesIn(segment) > 1 ? Basis.JOINED_LINES : Basis.PARAGRAPH;
+        return layout != null && layout.linesIn(unit) > 1 ? Basis.JOINED_LINES : Basis.PARAGRAPH;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
-        compute(segment);
-        List<Reason> reasons = worker.reasons(segment, output);
+    public Explanation explain(Verdict verdict, int unit, int output) {
+        compute(unit);
+        List<Reason> reasons = worker.reasons(unit, output);
         for (ScoreAdjustment adjustment : adjustments) {
             adjustment.explain(paragraph, output, reasons);
         }
@@ -117,7 +117,7 @@ public final class TextModelScorer implements SegmentScorer {
     }
 
     /** Returns the story sentence of a scored paragraph that also has boilerplate wording, or an empty string. */
-    public String storySentence(int segment) {
-        return worker.storySentence(segment);
+    public String storySentence(int unit) {
+        return worker.storySentence(unit);
     }
 }

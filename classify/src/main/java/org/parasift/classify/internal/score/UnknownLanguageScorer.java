@@ -12,7 +12,7 @@ import org.parasift.classify.Verdict;
  * @param outputLayer an uncalibrated layer with the labels of the text model
  * @param cause {@link Basis#UNKNOWN_LANGUAGE} or {@link Basis#WRONG_CHARSET}
  */
-public record UnknownLanguageScorer(OutputLayer outputLayer, Basis cause) implements SegmentScorer {
+public record UnknownLanguageScorer(OutputLayer outputLayer, Basis cause) implements UnitScorer {
     /** Creates a scorer with the labels of a text model. */
     public static UnknownLanguageScorer of(TextModel model) {
         return new UnknownLanguageScorer(
@@ -20,18 +20,18 @@ public record UnknownLanguageScorer(OutputLayer outputLayer, Basis cause) implem
     }
 
     @Override
-    public boolean score(int segment, double[] into) {
+    public boolean score(int unit, double[] into) {
         into[0] = 0;
         return true;
     }
 
     @Override
-    public Basis basis(int segment) {
+    public Basis basis(int unit) {
         return cause;
     }
 
     @Override
-    public Explanation explain(Verdict verdict, int segment, int output) {
+    public Explanation explain(Verdict verdict, int unit, int output) {
         String name = cause == Basis.WRONG_CHARSET ? "wrong charset" : "unknown language";
         return new Explanation(verdict, verdict.label(), output, 0, List.of(new Reason(name, 1, 0)));
     }

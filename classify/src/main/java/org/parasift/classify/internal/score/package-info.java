@@ -1,7 +1,7 @@
 /**
- * Scores the segments of an article. Internal: may change in any release.
+ * Scores the units of an article. Internal: may change in any release.
  *
- * <p>Start with {@code SegmentScorer}. {@code TextModelScorer} implements it for text in the model's language,
+ * <p>Start with {@code UnitScorer}. {@code TextModelScorer} implements it for text in the model's language,
  * {@code LanguageNeutralScorer} and {@code UnknownLanguageScorer} for other languages, and {@code MarkupScorer} for web
  * pages.
  *

@@ -1,14 +1,14 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import org.parasift.classify.Explanation;
 import org.parasift.classify.Verdict;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 
-/** The scores of one segment without the article's topic, and the scorer that can explain them. Reusable. */
-public final class SegmentScores {
+/** The scores of one unit without the article's topic, and the scorer that can explain them. Reusable. */
+public final class UnitScores {
     private final double[] values;
-    private SegmentScorer scorer;
+    private UnitScorer scorer;
     private int index;
     private boolean knowsFeatures;
 
@@ -16,13 +16,13 @@ public final class SegmentScores {
     private double probability = Double.NaN;
 
     /** Creates room for the scores of a text model, or of any scorer with fewer outputs. */
-    public SegmentScores(TextModelScorer scorer) {
+    public UnitScores(TextModelScorer scorer) {
         this.values = new double[scorer.model().scorer().outputs()];
         this.scorer = scorer;
     }
 
-    /** Replaces the scores with those that a scorer gives one of its segments. */
-    public void compute(SegmentScorer newScorer, int newIndex) {
+    /** Replaces the scores with those that a scorer gives one of its units. */
+    public void compute(UnitScorer newScorer, int newIndex) {
         scorer = newScorer;
         index = newIndex;
         probability = Double.NaN;
@@ -35,11 +35,11 @@ public final class SegmentScores {
     }
 
     /** Returns the scorer. */
-    public SegmentScorer scorer() {
+    public UnitScorer scorer() {
         return scorer;
     }
 
-    /** Returns the segment's index in the text of the scorer. */
+    /** Returns the unit's index in the text of the scorer. */
     public int index() {
         return index;
     }
@@ -54,7 +54,7 @@ public final class SegmentScores {
         return knowsFeatures;
     }
 
-    /** Returns the log-odds of the second label in a binary model: the greatest of the segment's own scores. */
+    /** Returns the log-odds of the second label in a binary model: the greatest of the unit's own scores. */
     public double logOdds() {
         return values[decidingOutput()];
     }

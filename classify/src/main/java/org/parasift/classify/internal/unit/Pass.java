@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 /** One step of a prediction. It reads and writes the table of a whole article, and calls no other pass. */
 @FunctionalInterface
@@ -6,11 +6,11 @@ public interface Pass {
     /** A step that a model does not have. */
     Pass SKIP = new Pass() {
         @Override
-        public void run(SegmentTable table) {
+        public void run(UnitTable table) {
             // The table's initial values apply.
         }
     };
 
-    /** Runs the step on all segments. */
-    void run(SegmentTable table);
+    /** Runs the step on all units. */
+    void run(UnitTable table);
 }

@@ -2,25 +2,25 @@ package org.parasift.classify.internal.pass;
 
 import java.util.function.Function;
 import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.segment.Pass;
-import org.parasift.classify.internal.segment.SegmentTable;
 import org.parasift.classify.internal.text.Layout;
+import org.parasift.classify.internal.unit.Pass;
+import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
-/** Replaces an article with its {@link Layout}, which removes Markdown syntax and joins broken lines into segments. */
-public final class LayoutSegmentation implements Pass {
+/** Replaces an article with its {@link Layout}, which removes Markdown syntax and joins broken lines into units. */
+public final class LayoutPass implements Pass {
     private final PreparedText text;
     private final Function<Article, Layout> rules;
 
     /** Creates the pass for the layout rules that a model was trained with. */
-    public LayoutSegmentation(PreparedText text, Function<Article, Layout> rules) {
+    public LayoutPass(PreparedText text, Function<Article, Layout> rules) {
         this.text = text;
         this.rules = rules;
     }
 
     @Override
-    public void run(SegmentTable table) {
+    public void run(UnitTable table) {
         Article article = text.source();
         if (article == null) {
             table.addSingleText(text.length());
@@ -29,7 +29,7 @@ public final class LayoutSegmentation implements Pass {
         Layout layout = rules.apply(article);
         text.open(article, layout);
         for (Paragraph paragraph : layout.article().paragraphs()) {
-            table.addSegment(paragraph.start(), paragraph.end());
+            table.addUnit(paragraph.start(), paragraph.end());
             table.get(paragraph.index()).isTable = layout.isTable(paragraph.index());
         }
         for (int line = 0; line < layout.lines(); line++) {

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import java.util.List;
 import org.parasift.classify.Explanation;
@@ -6,26 +6,26 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.Topic;
 import org.parasift.classify.Verdict;
 
-/** The topic of an article, and the minimum spam score that it gives the article's segments. */
+/** The topic of an article, and the minimum spam score that it gives the article's units. */
 public interface ArticleTopic {
     /** The topic of an article that was not checked, or for which the filter is off. It changes no prediction. */
     ArticleTopic NONE = new ArticleTopic() {
         @Override
-        public double minimumScore(SegmentScores segment) {
+        public double minimumScore(UnitScores unit) {
             return Double.NEGATIVE_INFINITY;
         }
 
         @Override
-        public Explanation explain(Verdict verdict, SegmentScores segment) {
+        public Explanation explain(Verdict verdict, UnitScores unit) {
             throw new IllegalStateException("a topic that was not checked decides no prediction");
         }
     };
 
-    /** Returns the log-odds of spam that the topic alone gives a segment. */
-    double minimumScore(SegmentScores segment);
+    /** Returns the log-odds of spam that the topic alone gives a unit. */
+    double minimumScore(UnitScores unit);
 
     /** Splits {@link #minimumScore} into contributions. */
-    Explanation explain(Verdict verdict, SegmentScores segment);
+    Explanation explain(Verdict verdict, UnitScores unit);
 
     /** Returns the status that the topic model gives the article. */
     default Topic.Status status() {

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import java.util.List;
 import org.parasift.classify.Explanation;
@@ -6,32 +6,32 @@ import org.parasift.classify.Verdict;
 import org.parasift.classify.internal.score.OutputLayer;
 
 /**
- * The probabilities of a segment. {@link #set} is the only place that combines a segment's own scores with the topic of
+ * The probabilities of a unit. {@link #set} is the only place that combines a unit's own scores with the topic of
  * its article. Reusable.
  *
- * <p>The greater of the two scores counts. An off-topic article therefore raises the spam probability of its segments,
- * and one threshold serves for both reasons to drop a segment.
+ * <p>The greater of the two scores counts. An off-topic article therefore raises the spam probability of its units,
+ * and one threshold serves for both reasons to drop a unit.
  */
-public final class SegmentPrediction {
+public final class UnitPrediction {
     private final double[] probabilities;
-    private SegmentScores scores;
+    private UnitScores scores;
     private ArticleTopic topic = ArticleTopic.NONE;
     private int label;
     private boolean decidedByTopic;
     private double ownSpamProbability;
 
     /** Creates a prediction for the labels of some scores. It is empty until {@link #set} is called. */
-    public SegmentPrediction(SegmentScores scores) {
+    public UnitPrediction(UnitScores scores) {
         this(scores, scores.scorer().outputLayer().labels().size());
     }
 
-    SegmentPrediction(SegmentScores scores, int labels) {
+    UnitPrediction(UnitScores scores, int labels) {
         this.scores = scores;
         this.probabilities = new double[labels];
     }
 
     /** Computes the probabilities. The scores must not change while the prediction is in use. */
-    public void set(SegmentScores newScores, ArticleTopic newTopic) {
+    public void set(UnitScores newScores, ArticleTopic newTopic) {
         scores = newScores;
         topic = newTopic;
         decidedByTopic = false;
@@ -49,7 +49,7 @@ public final class SegmentPrediction {
     }
 
     /** Drops the references to the last scores and topic, which may belong to another table. */
-    void release(SegmentScores own) {
+    void release(UnitScores own) {
         scores = own;
         topic = ArticleTopic.NONE;
     }
@@ -65,7 +65,7 @@ public final class SegmentPrediction {
     }
 
     /** Returns the scores behind the prediction. */
-    public SegmentScores scores() {
+    public UnitScores scores() {
         return scores;
     }
 
@@ -89,22 +89,22 @@ public final class SegmentPrediction {
         return probabilities;
     }
 
-    /** Returns whether a news or markup model considers the segment more likely spam than not. */
+    /** Returns whether a news or markup model considers the unit more likely spam than not. */
     public boolean isSpam() {
         return label == 1;
     }
 
-    /** Returns the spam probability that a news or markup model gives the segment. */
+    /** Returns the spam probability that a news or markup model gives the unit. */
     public double spamProbability() {
         return probabilities[1];
     }
 
-    /** Returns whether the topic, rather than the segment's own scores, determines the probabilities. */
+    /** Returns whether the topic, rather than the unit's own scores, determines the probabilities. */
     public boolean isDecidedByTopic() {
         return decidedByTopic;
     }
 
-    /** Returns the spam probability that the segment would have without the topic. */
+    /** Returns the spam probability that the unit would have without the topic. */
     public double ownSpamProbability() {
         return ownSpamProbability;
     }

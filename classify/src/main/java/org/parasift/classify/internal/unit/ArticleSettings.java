@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import org.parasift.features.LineMemory;
 

@@ -1,4 +1,4 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -6,16 +6,16 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.language.LanguageDetector;
-import org.parasift.classify.internal.score.SegmentScorer;
 import org.parasift.classify.internal.score.TextModelScorer;
+import org.parasift.classify.internal.score.UnitScorer;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
 
 /**
- * The analysis of one article: a row for each {@link Segment}, and the results that apply to the whole article. Passes
+ * The analysis of one article: a row for each {@link Unit}, and the results that apply to the whole article. Passes
  * communicate only through this table. It reuses its rows for the next article. Owned by one thread.
  */
-public final class SegmentTable {
+public final class UnitTable {
     /** The most rows that are kept for the next article. */
     private static final int REUSED_ROWS = 4096;
 
@@ -24,9 +24,9 @@ public final class SegmentTable {
     private final TextModelScorer textScorer;
     private final int labels;
     private final boolean modelFiltersTopic;
-    private final ArrayList<Segment> rows = new ArrayList<>();
+    private final ArrayList<Unit> rows = new ArrayList<>();
     private int size;
-    private int[] segmentOfLine = NO_LINES;
+    private int[] unitOfLine = NO_LINES;
     private int lines;
 
     private ArticleSettings settings = ArticleSettings.DEFAULT;
@@ -46,7 +46,7 @@ public final class SegmentTable {
      * @param labels the number of probabilities in a row
      * @param modelFiltersTopic false if the model at most reports the topic
      */
-    public SegmentTable(TextModelScorer textScorer, int labels, boolean modelFiltersTopic) {
+    public UnitTable(TextModelScorer textScorer, int labels, boolean modelFiltersTopic) {
         this.textScorer = textScorer;
         this.labels = labels;
         this.modelFiltersTopic = modelFiltersTopic;
@@ -57,12 +57,12 @@ public final class SegmentTable {
         if (rows.size() > REUSED_ROWS) {
             rows.clear();
             rows.trimToSize();
-            segmentOfLine = NO_LINES;
+            unitOfLine = NO_LINES;
         }
         for (int i = 0; i < Math.min(size, rows.size()); i++) {
-            Segment segment = rows.get(i);
-            segment.scores.release(textScorer);
-            segment.prediction.release(segment.scores);
+            Unit unit = rows.get(i);
+            unit.scores.release(textScorer);
+            unit.prediction.release(unit.scores);
         }
         settings = newSettings;
         source = null;
@@ -97,46 +97,46 @@ public final class SegmentTable {
         settings = settings.withAnyTopic(anyTopic);
     }
 
-    /** Appends a segment with its span in the prepared text. */
-    public void addSegment(int start, int end) {
+    /** Appends a unit with its span in the prepared text. */
+    public void addUnit(int start, int end) {
         if (size == rows.size()) {
-            rows.add(new Segment(size, new SegmentScores(textScorer), labels));
+            rows.add(new Unit(size, new UnitScores(textScorer), labels));
         }
-        Segment segment = rows.get(size++);
-        segment.start = start;
-        segment.end = end;
-        segment.isTable = false;
-        segment.markupStoryProbability = 0;
+        Unit unit = rows.get(size++);
+        unit.start = start;
+        unit.end = end;
+        unit.isTable = false;
+        unit.markupStoryProbability = 0;
     }
 
-    /** Appends a line of the original article, which belongs to the segment with this index. */
-    public void addLine(int segment) {
-        segmentOfLine = lines < segmentOfLine.length ? segmentOfLine : Arrays.copyOf(segmentOfLine, 2 * lines + 16);
-        segmentOfLine[lines++] = segment;
+    /** Appends a line of the original article, which belongs to the unit with this index. */
+    public void addLine(int unit) {
+        unitOfLine = lines < unitOfLine.length ? unitOfLine : Arrays.copyOf(unitOfLine, 2 * lines + 16);
+        unitOfLine[lines++] = unit;
     }
 
-    /** Appends one segment and one line for each paragraph of an article. */
+    /** Appends one unit and one line for each paragraph of an article. */
     public void addParagraphs(Article article) {
         for (int p = 0; p < article.paragraphs().size(); p++) {
             Paragraph paragraph = article.paragraphs().get(p);
             addLine(size);
-            addSegment(paragraph.start(), paragraph.end());
+            addUnit(paragraph.start(), paragraph.end());
         }
     }
 
-    /** Appends one segment and one line for a text that is not split. */
+    /** Appends one unit and one line for a text that is not split. */
     public void addSingleText(int length) {
         addLine(size);
-        addSegment(0, length);
+        addUnit(0, length);
     }
 
-    /** Returns the number of segments. */
+    /** Returns the number of units. */
     public int size() {
         return size;
     }
 
-    /** Returns a segment. */
-    public Segment get(int index) {
+    /** Returns a unit. */
+    public Unit get(int index) {
         return rows.get(Objects.checkIndex(index, size));
     }
 
@@ -145,9 +145,9 @@ public final class SegmentTable {
         return lines;
     }
 
-    /** Returns the segment that contains a line of the original article. */
-    public Segment ofLine(int line) {
-        return rows.get(segmentOfLine[Objects.checkIndex(line, lines)]);
+    /** Returns the unit that contains a line of the original article. */
+    public Unit ofLine(int line) {
+        return rows.get(unitOfLine[Objects.checkIndex(line, lines)]);
     }
 
     /** Records whether the article is in another language than the text model's. */
@@ -190,20 +190,20 @@ public final class SegmentTable {
         return language == null ? LanguageDetector.UNKNOWN : language.get();
     }
 
-    /** Fills the scores of all segments. */
-    public void score(SegmentScorer scorer) {
+    /** Fills the scores of all units. */
+    public void score(UnitScorer scorer) {
         for (int i = 0; i < size; i++) {
             rows.get(i).scores.compute(scorer, i);
         }
         scored = true;
     }
 
-    /** Returns whether the segments have their scores. */
+    /** Returns whether the units have their scores. */
     public boolean isScored() {
         return scored;
     }
 
-    /** Declares that the boilerplate has been removed from the article, so that every segment is evidence of its topic. */
+    /** Declares that the boilerplate has been removed from the article, so that every unit is evidence of its topic. */
     public void markAllStory() {
         allStory = true;
     }

@@ -1,30 +1,30 @@
-package org.parasift.classify.internal.segment;
+package org.parasift.classify.internal.unit;
 
 import org.parasift.classify.Basis;
 import org.parasift.classify.Decision;
 
 /**
- * One row of a {@link SegmentTable}: a piece of text that is scored as a whole. It is usually a line, and sometimes
+ * One row of a {@link UnitTable}: text that is scored as a whole. It is usually a line, and sometimes
  * several joined lines or a block of a web page. The fields are the columns that the passes fill, in their order.
  */
-public final class Segment {
-    /** The position of this row, and of the segment among the paragraphs of the prepared text. */
+public final class Unit {
+    /** The position of this row, and of the unit among the paragraphs of the prepared text. */
     public final int index;
 
-    /** The segment's start in the prepared text. */
+    /** The unit's start in the prepared text. */
     public int start;
 
-    /** The segment's end in the prepared text, exclusive. */
+    /** The unit's end in the prepared text, exclusive. */
     public int end;
 
-    /** Whether the segment consists of table rows. */
+    /** Whether the unit consists of table rows. */
     public boolean isTable;
 
-    /** The segment's own scores. They depend neither on the topic nor on rescoring. */
-    public final SegmentScores scores;
+    /** The unit's own scores. They depend neither on the topic nor on rescoring. */
+    public final UnitScores scores;
 
     /** The current prediction, which a rescoring pass may base on other scores. */
-    public final SegmentPrediction prediction;
+    public final UnitPrediction prediction;
 
     /** The evidence behind the prediction. */
     public Basis basis = Basis.PARAGRAPH;
@@ -32,13 +32,13 @@ public final class Segment {
     /** The markup model's probability that this is story text, for a block that the text model scores; otherwise 0. */
     public double markupStoryProbability;
 
-    /** What happens to the segment. */
+    /** What happens to the unit. */
     public Decision decision = Decision.KEEP;
 
-    Segment(int index, SegmentScores scores, int labels) {
+    Unit(int index, UnitScores scores, int labels) {
         this.index = index;
         this.scores = scores;
-        this.prediction = new SegmentPrediction(scores, labels);
+        this.prediction = new UnitPrediction(scores, labels);
     }
 
     /** Returns the number of characters. */
@@ -46,13 +46,13 @@ public final class Segment {
         return end - start;
     }
 
-    /** Returns whether the text model considers the segment spam, and no rescoring pass has settled it yet. */
+    /** Returns whether the text model considers the unit spam, and no rescoring pass has settled it yet. */
     public boolean canBeRescored() {
         return prediction.isSpam() && (basis == Basis.PARAGRAPH || basis == Basis.JOINED_LINES);
     }
 
-    /** Takes over the prediction and basis of a segment in another table. */
-    public void adopt(Segment other) {
+    /** Takes over the prediction and basis of a unit in another table. */
+    public void adopt(Unit other) {
         prediction.set(other.prediction.scores(), other.prediction.topic());
         basis = other.basis;
     }
