@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.multilabel.MultiLabelModel;
 
 /** The result of {@link MultiLabelClassifier#predict}. Immutable and thread-safe. */
@@ -34,6 +35,24 @@ public final class MultiLabelPrediction {
     public double probability(String label) {
         int index = Collections.binarySearch(model.labels(), label);
         return index < 0 ? 0 : model.probability(scores[index]);
+    }
+
+    /** Returns whether another object predicts the same labels, and has the same probabilities for all possible ones. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof MultiLabelPrediction that
+                && labels.equals(that.labels)
+                && model.labels().equals(that.model.labels())
+                && Arrays.equals(probabilities(), that.probabilities());
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * labels.hashCode() + Arrays.hashCode(probabilities());
+    }
+
+    private double[] probabilities() {
+        return Arrays.stream(scores).map(model::probability).toArray();
     }
 
     @Override

@@ -1,8 +1,10 @@
 package org.parasift.classify;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Holds one probability per label of a model. The values sum to 1. Immutable. */
 public final class Probabilities {
@@ -43,6 +45,17 @@ public final class Probabilities {
     /** {@return a copy of the probabilities, in label order} */
     public double[] toArray() {
         return values.clone();
+    }
+
+    /** Returns whether another object has the same labels and probabilities. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Probabilities that && labels.equals(that.labels) && Arrays.equals(values, that.values);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * labels.hashCode() + Arrays.hashCode(values);
     }
 
     @Override

@@ -51,7 +51,7 @@ class DeferredPartsTest {
     /** The texts have enough lines together that the trees are converted to their fast form on the way. */
     @Test
     void threadsThatNeedThePartsAtOnceGetTheSamePredictions() {
-        List<List<String>> expected = TEXTS.stream()
+        List<List<Verdict>> expected = TEXTS.stream()
                 .map(text -> segments(ParagraphClassifier.of(VALIDATED), text))
                 .toList();
         ParagraphClassifier deferred = ParagraphClassifier.of(ModelSections.readTrusted(BuiltIn.newsModel()));
@@ -61,11 +61,8 @@ class DeferredPartsTest {
         });
     }
 
-    /** Returns the predictions as text, which has every digit of their probabilities. */
-    private static List<String> segments(ParagraphClassifier classifier, String text) {
-        return classifier.classifySegments(ParagraphSplitter.split("a", text)).stream()
-                .map(Verdict::toString)
-                .toList();
+    private static List<Verdict> segments(ParagraphClassifier classifier, String text) {
+        return classifier.classifySegments(ParagraphSplitter.split("a", text));
     }
 
     @Test

@@ -82,6 +82,15 @@ class MultiLabelClassifierTest {
     }
 
     @Test
+    void predictionsAreComparedByValue() throws IOException {
+        MultiLabelClassifier first = read(file(false));
+        MultiLabelPrediction same = read(file(false)).predict("oil");
+        assertThat(first.predict("oil")).isEqualTo(same).hasSameHashCodeAs(same);
+        // Only the probability of a label that is not predicted differs.
+        assertThat(first.predict("oil said")).isNotEqualTo(same).hasToString(same.toString());
+    }
+
+    @Test
     void predictsEveryLabelThatReachesTheThresholdMostProbableFirst() throws IOException {
         MultiLabelPrediction prediction = read(file(false)).predict("Oil tanker\ntanker");
         assertThat(prediction.labels()).containsExactly("ship", "crude");

@@ -61,7 +61,7 @@ class PassesTest {
         }
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
         ParagraphClassifier shared = ParagraphClassifier.of(model);
-        Map<List<Integer>, String> expected = new HashMap<>();
+        Map<List<Integer>, Object> expected = new HashMap<>();
         long seed = 11;
         Random random = new Random(seed);
         int input = 0;
@@ -71,7 +71,7 @@ class PassesTest {
             WebPage page = pages.get(input);
             int options = random.nextInt(8);
             int question = random.nextInt(QUESTIONS.size());
-            String fresh = expected.computeIfAbsent(
+            Object fresh = expected.computeIfAbsent(
                     List.of(input, options, question),
                     key -> ask(ParagraphClassifier.of(model), page, options, question));
             assertThat(ask(shared, page, options, question))
@@ -80,7 +80,7 @@ class PassesTest {
         }
     }
 
-    private static String ask(ParagraphClassifier base, WebPage page, int options, int question) {
+    private static Object ask(ParagraphClassifier base, WebPage page, int options, int question) {
         ParagraphClassifier classifier = base;
         if ((options & 1) != 0) {
             classifier = classifier.anyTopic();
@@ -91,7 +91,7 @@ class PassesTest {
         if ((options & 4) != 0) {
             classifier = classifier.forPage(page);
         }
-        return QUESTIONS.get(question).apply(classifier, page.article()).toString();
+        return QUESTIONS.get(question).apply(classifier, page.article());
     }
 
     @Test

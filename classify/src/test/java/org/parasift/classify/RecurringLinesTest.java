@@ -44,7 +44,7 @@ class RecurringLinesTest {
         assertThat(remembered(classifier.forSite(() -> "b.example"))).isEmpty();
         assertThat(remembered(classifier)).as("site not known").containsExactly(9.0);
         assertThat(classifier.forSite(() -> "b.example").classify(ARTICLE))
-                .hasToString(ParagraphClassifier.builtIn().classify(ARTICLE).toString());
+                .isEqualTo(ParagraphClassifier.builtIn().classify(ARTICLE));
     }
 
     @Test
@@ -62,6 +62,6 @@ class RecurringLinesTest {
                             throw new AssertionError("asked");
                         })
                         .classify(ARTICLE))
-                .hasToString(classifier.classify(ARTICLE).toString());
+                .isEqualTo(classifier.classify(ARTICLE));
     }
 }

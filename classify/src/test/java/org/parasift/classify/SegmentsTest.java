@@ -61,7 +61,7 @@ class SegmentsTest {
     @Test
     void anOrdinaryArticleHasOneSegmentPerLine() {
         CleanedArticle result = cleaner.clean(join("\n", STORY, PROMPT));
-        assertThat(result.segments()).hasToString(result.verdicts().toString());
+        assertThat(result.segments()).isEqualTo(result.verdicts());
     }
 
     @Test
@@ -109,9 +109,7 @@ class SegmentsTest {
         Article article = ParagraphSplitter.split("", FLATTENED);
         ParagraphClassifier classifier = ParagraphClassifier.builtIn();
         List<Explanation> explanations = classifier.explainSegments(article);
-        assertThat(explanations)
-                .map(Explanation::verdict)
-                .hasToString(classifier.classifySegments(article).toString());
+        assertThat(explanations).map(Explanation::verdict).isEqualTo(classifier.classifySegments(article));
         for (Explanation explanation : explanations) {
             double sum = explanation.reasons().stream()
                     .mapToDouble(Reason::contribution)

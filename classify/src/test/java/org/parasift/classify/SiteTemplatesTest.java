@@ -86,7 +86,7 @@ class SiteTemplatesTest {
         assertThat(cleaner(Template.of("", PROMPT, Action.KEEP)).clean(ARTICLE).removed())
                 .isEmpty();
         assertThat(cleaner(Template.of("", PROMPT, Action.AUTO)).clean(ARTICLE).verdicts())
-                .hasToString(ArticleCleaner.builtIn().clean(ARTICLE).verdicts().toString());
+                .isEqualTo(ArticleCleaner.builtIn().clean(ARTICLE).verdicts());
     }
 
     @Test

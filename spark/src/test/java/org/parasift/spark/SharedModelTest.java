@@ -21,7 +21,6 @@ class SharedModelTest {
         Article article =
                 ParagraphSplitter.split("a", Files.readString(Local.PROJECT.resolve("seeds/001_2224c2a5299d7cdb.txt")));
         assertThat(read.classifier()).isNotSameAs(sent.classifier()).isSameAs(read.classifier());
-        assertThat(read.classifier().classify(article))
-                .hasToString(own.classify(article).toString());
+        assertThat(read.classifier().classify(article)).isEqualTo(own.classify(article));
     }
 }
