@@ -33,7 +33,8 @@ public final class ContextRows {
         }
         this.pipeline = model.pipeline();
         // Without a second stage, the scorer computes every column.
-        this.scorer = new ContextScorer(tree.trees(), tree.smoothing(), Optional.empty(), pipeline.extractor(), page);
+        this.scorer =
+                new TreeScorer(tree.trees(), tree.smoothing(), Optional.empty()).worker(pipeline.extractor(), page);
     }
 
     /**

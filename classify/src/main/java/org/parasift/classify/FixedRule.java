@@ -34,11 +34,15 @@ public enum FixedRule {
     /** Drops exact copies of a page's paragraphs. */
     REPEAT,
     /** Drops blocks in comment containers after a page's story. */
-    COMMENT;
+    COMMENT,
+    /** Drops exact copies of earlier paragraphs in plain text. Requires a {@link LanguageIdModel}. */
+    REPEATED_PARAGRAPH,
+    /** Lets the text model read the English paragraphs of an article in another language. Requires a {@link LanguageIdModel}. */
+    ENGLISH_PARAGRAPH;
 
     /** {@return whether the rule belongs to a markup model rather than a text model} */
     public boolean isForMarkup() {
-        return compareTo(UNMARKED_BLOCK) >= 0;
+        return compareTo(UNMARKED_BLOCK) >= 0 && compareTo(COMMENT) <= 0;
     }
 
     /** Returns an immutable set of some rules and this one. */

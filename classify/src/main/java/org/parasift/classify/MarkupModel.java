@@ -16,6 +16,7 @@ import org.parasift.classify.internal.format.ModelReader;
 import org.parasift.classify.internal.format.ModelWriter;
 import org.parasift.classify.internal.format.TreeSection;
 import org.parasift.classify.internal.format.WeightSections;
+import org.parasift.classify.internal.legacy.LegacyMarkup;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.markup.BlockRows;
 import org.parasift.classify.internal.markup.WordingScore;
@@ -27,12 +28,6 @@ import org.parasift.classify.internal.tree.Ensemble;
  */
 public final class MarkupModel {
     private static final List<String> SECTIONS = List.of("MRK1", "MRK2", "WORD", "OMIT", "MANI");
-
-    /** The manifest key of text models that use the current built-in markup model, rather than that of release 0.3.0. */
-    static final String RELEASE_KEY = "markup.release";
-
-    /** The first release with the current built-in markup model. */
-    static final String RELEASE = "0.4.0";
 
     private static @Nullable MarkupModel builtIn;
     private static @Nullable MarkupModel legacy;
@@ -53,13 +48,13 @@ public final class MarkupModel {
         return builtIn;
     }
 
-    /** Returns the built-in markup model that a text model with this manifest was saved with, so that its predictions stay the same. */
-    static synchronized MarkupModel builtInFor(Map<String, String> manifest) {
-        if (manifest.containsKey(RELEASE_KEY)) {
+    /** Returns the built-in markup model that a text model with these options was saved with, so that its predictions stay the same. */
+    static synchronized MarkupModel builtInFor(ModelOptions options) {
+        if (options.markupRelease().isPresent()) {
             return builtIn();
         }
         if (legacy == null) {
-            legacy = BuiltIn.read("markup-0.3.0.psm", MarkupModel::read);
+            legacy = readSections(LegacyMarkup.open());
         }
         return legacy;
     }

@@ -2,7 +2,6 @@ package org.parasift.classify;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -150,22 +149,17 @@ public final class Model {
      * @return a copy without self-checks, or this model if it has no linear weights
      */
     public Model compact(int mostFeatures) {
-        FineTuning tuning = parts.tuning();
-        if (tuning != null) {
-            FineTuning small = tuning.compact(mostFeatures);
-            return rescored(parts.with(small)).withNames(WeightChanges.only(small.weights(), names()));
-        }
-        if (!(scorer() instanceof LinearScorer linear)) {
+        if (parts.linearWeights().isEmpty()) {
             return this;
         }
-        LinearWeights small = WeightChanges.compact(linear.weights(), mostFeatures);
-        return rescored(parts.with(new LinearScorer(small), WeightChanges.only(small, knowledge())))
-                .withNames(WeightChanges.only(small, names()));
+        ModelParts small = parts.compact(mostFeatures);
+        return rescored(small)
+                .withNames(WeightChanges.only(small.linearWeights().orElseThrow(), names()));
     }
 
     /** {@return the number of weighted features of a linear model or of the fine-tuning stage; otherwise 0} */
     public int size() {
-        return linearWeights().map(LinearWeights::rows).orElse(0);
+        return parts.size();
     }
 
     /**
@@ -176,7 +170,7 @@ public final class Model {
      * @throws IndexOutOfBoundsException if there is no such row; see {@link Trees#asked} for the features of trees
      */
     public long key(int row) {
-        return weights(row).key(row);
+        return parts.key(row);
     }
 
     /**
@@ -188,24 +182,7 @@ public final class Model {
      * @throws IndexOutOfBoundsException if there is no such row or label
      */
     public double weight(int row, int label) {
-        LinearWeights weights = weights(row);
-        Objects.checkIndex(label, labels().size());
-        if (weights.outputs() == 1) {
-            double weight = weights.weight(row, 0);
-            return label == 0 ? -weight : weight;
-        }
-        return weights.weight(row, label);
-    }
-
-    private LinearWeights weights(int row) {
-        Objects.checkIndex(row, size());
-        return linearWeights().orElseThrow();
-    }
-
-    private Optional<LinearWeights> linearWeights() {
-        return scorer() instanceof LinearScorer linear
-                ? Optional.of(linear.weights())
-                : fineTuning().map(FineTuning::weights);
+        return parts.weight(row, label);
     }
 
     /** {@return whether this is a tree model with two labels, which {@link #fineTuned} requires} */
@@ -227,7 +204,7 @@ public final class Model {
      */
     public Model fineTuned(FineTuning tuning) {
         FineTuning merged = fineTuning().map(first -> first.then(tuning)).orElse(tuning);
-        return rescored(parts.with(merged));
+        return rescored(parts.withTuning(merged));
     }
 
     /** {@return the trees, if this is a tree model} */
@@ -248,7 +225,7 @@ public final class Model {
         manifest.put("subject", "any");
         TopicFilter disabled =
                 topicModel().map(model -> new TopicFilter(model, false)).orElse(null);
-        return rescored(parts.with(disabled)).withManifest(manifest);
+        return rescored(parts.withTopic(disabled)).withManifest(manifest);
     }
 
     /** {@return the article-level topic model; empty for models from before format version 3} */
@@ -268,7 +245,7 @@ public final class Model {
     public Model withTopicModel(TopicModel model) {
         SortedMap<String, String> manifest = new TreeMap<>(manifest());
         manifest.remove("subject", "any");
-        return rescored(parts.with(new TopicFilter(model, true))).withManifest(manifest);
+        return rescored(parts.withTopic(new TopicFilter(model, true))).withManifest(manifest);
     }
 
     /**
@@ -283,20 +260,17 @@ public final class Model {
         if (topic == null) {
             throw new IllegalArgumentException("the model has no topic model");
         }
-        return rescored(parts.with(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
+        return rescored(parts.withTopic(new TopicFilter(topic.model().withThreshold(probability), topic.enabled())));
     }
 
     /** {@return a copy that classifies web pages with the built-in markup model, recorded as {@code markup = built-in}} */
     public Model withBuiltInMarkup() {
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.put("markup", "built-in");
-        manifest.put(MarkupModel.RELEASE_KEY, MarkupModel.RELEASE);
-        return withManifest(manifest);
+        return with(metadata.withOptions(options().withBuiltInMarkup()));
     }
 
     /** {@return whether web pages are classified by the {@linkplain #withBuiltInMarkup built-in markup model}} */
     public boolean usesMarkup() {
-        return "built-in".equals(manifest().get("markup"));
+        return options().usesMarkup();
     }
 
     /** {@return whether the model drops off-topic articles} */
@@ -336,7 +310,7 @@ public final class Model {
      * @return a copy
      */
     public Model with(Calibration calibration) {
-        return with(new ModelMetadata(calibration, policy(), manifest(), names(), selfChecks()));
+        return with(metadata.withCalibration(calibration));
     }
 
     /**
@@ -346,7 +320,7 @@ public final class Model {
      * @return a copy without self-checks, because its probabilities differ
      */
     public Model with(Knowledge other) {
-        return rescored(parts.with(scorer(), other));
+        return rescored(parts.withKnowledge(other));
     }
 
     /** {@return the smoothing of one score across neighbouring paragraphs, if any} */
@@ -399,7 +373,7 @@ public final class Model {
      * @return a copy
      */
     public Model with(DecisionPolicy policy) {
-        return with(new ModelMetadata(calibration(), policy, manifest(), names(), selfChecks()));
+        return with(metadata.withPolicy(policy));
     }
 
     /**
@@ -418,10 +392,8 @@ public final class Model {
         if (!labels().contains(old.dropLabel())) {
             throw new IllegalArgumentException("the model has no label '" + old.dropLabel() + "' to drop");
         }
-        SortedMap<String, String> manifest = new TreeMap<>(manifest());
-        manifest.putIfAbsent(Pipeline.TOPIC_DROP_THRESHOLD, Double.toString(old.drop()));
         DecisionPolicy policy = new DecisionPolicy(old.dropLabel(), Math.min(old.review(), probability), probability);
-        return with(new ModelMetadata(calibration(), policy, manifest, names(), selfChecks()));
+        return with(metadata.withPolicy(policy).withOptions(options().keepingTopicDropThreshold(old.drop())));
     }
 
     /** {@return the site templates that override the model's decisions} */
@@ -446,7 +418,7 @@ public final class Model {
             return this;
         }
         requireTemplateSupport();
-        return new Model(parts.with(templates), metadata);
+        return new Model(parts.withTemplates(templates), metadata);
     }
 
     void requireTemplateSupport() {
@@ -457,13 +429,14 @@ public final class Model {
     }
 
     /**
-     * Replaces the manifest.
+     * Replaces the manifest. Three of its entries record options that affect predictions: {@code markup}, {@code
+     * markup.release} and {@code topicFilter.dropThreshold}. They are kept unless the new manifest has other values for them.
      *
      * @param manifest the new entries
      * @return a copy
      */
     public Model withManifest(Map<String, String> manifest) {
-        return with(new ModelMetadata(calibration(), policy(), new TreeMap<>(manifest), names(), selfChecks()));
+        return with(metadata.withManifest(manifest));
     }
 
     /**
@@ -473,7 +446,7 @@ public final class Model {
      * @return a copy
      */
     public Model withNames(Map<Long, String> names) {
-        return with(new ModelMetadata(calibration(), policy(), manifest(), new TreeMap<>(names), selfChecks()));
+        return with(metadata.withNames(names));
     }
 
     /**
@@ -487,7 +460,7 @@ public final class Model {
         List<SelfCheck> checks = texts.stream()
                 .map(text -> SelfCheck.of(text, analyzer.selfCheck(text)))
                 .toList();
-        return with(new ModelMetadata(calibration(), policy(), manifest(), names(), checks));
+        return with(metadata.withSelfChecks(checks));
     }
 
     /** {@return the model for plain text and Markdown in languages other than English, if any} */
@@ -508,7 +481,7 @@ public final class Model {
      * @throws IllegalArgumentException if this is not a news model with layout features
      */
     public Model withOtherLanguages(MarkupModel lines) {
-        return new Model(parts.with(() -> lines, parts.omitted()), metadata);
+        return new Model(parts.withOtherLanguages(() -> lines), metadata);
     }
 
     /** {@return the trained language identifier; empty if the model uses hand-written rules or is not a news model} */
@@ -517,14 +490,15 @@ public final class Model {
     }
 
     /**
-     * Replaces the hand-written language rules with a trained identifier.
+     * Replaces the hand-written language rules with a trained identifier. This also turns on the rules {@link
+     * FixedRule#REPEATED_PARAGRAPH} and {@link FixedRule#ENGLISH_PARAGRAPH}, unless they are {@linkplain #without switched off}.
      *
      * @param identifier the identifier
      * @return a copy
      * @throws IllegalArgumentException if this is not a news model
      */
     public Model withLanguageIdModel(LanguageIdModel identifier) {
-        return new Model(parts.with(identifier), metadata);
+        return new Model(parts.withLanguageId(identifier), metadata);
     }
 
     /** {@return the model for missing and misplaced line breaks; if it is empty, only whole lines are removed} */
@@ -533,22 +507,24 @@ public final class Model {
     }
 
     /**
-     * Sets the model that joins broken lines and finds boilerplate inside a line.
+     * Sets the model that joins broken lines and finds boilerplate inside a line. With it, a phrase rule of {@link
+     * ArticleCleaner} applies to all lines that were joined with the one that contains the phrase.
      *
      * @param segments the segment model
      * @return a copy
      * @throws IllegalArgumentException if this is not a news model
      */
     public Model withSegmentModel(SegmentModel segments) {
-        return new Model(parts.with(segments), metadata);
+        return new Model(parts.withSegments(segments), metadata);
     }
 
     /** {@return a model that keeps plain text in other languages whole, and does not check the topic in them} */
     public Model keepOtherLanguages() {
         TopicFilter topic = parts.topic();
-        ModelParts english =
-                topic == null ? parts : parts.with(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
-        return rescored(english.with(null, parts.omitted()));
+        ModelParts english = topic == null
+                ? parts
+                : parts.withTopic(new TopicFilter(topic.model().inOneLanguage(), topic.enabled()));
+        return rescored(english.withOtherLanguages(null));
     }
 
     /**
@@ -558,7 +534,7 @@ public final class Model {
      * @return the new model
      */
     public Model without(FixedRule rule) {
-        return new Model(parts.with(parts.otherLanguages(), rule.addedTo(parts.omitted())), metadata);
+        return new Model(parts.without(rule), metadata);
     }
 
     /** {@return the hand-set rules that are switched off} */
@@ -568,6 +544,10 @@ public final class Model {
 
     Scorer scorer() {
         return parts.scorer();
+    }
+
+    ModelOptions options() {
+        return metadata.options();
     }
 
     List<SelfCheck> selfChecks() {
@@ -587,11 +567,11 @@ public final class Model {
     }
 
     private Model with(TreeScorer other) {
-        return new Model(parts.with(other, knowledge()), metadata);
+        return new Model(parts.withScorer(other), metadata);
     }
 
     /** Replaces parts in a way that changes the scores, and therefore drops the self-checks. */
     private Model rescored(ModelParts other) {
-        return new Model(other, new ModelMetadata(calibration(), policy(), manifest(), names(), List.of()));
+        return new Model(other, metadata.withSelfChecks(List.of()));
     }
 }

@@ -2,23 +2,55 @@ package org.parasift.classify;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.parasift.classify.internal.format.SelfCheck;
 
-/** Holds the parts of a model that can be set after training. */
+/**
+ * Holds the parts of a model that can be set after training.
+ *
+ * @param manifest the provenance, to which the options are added
+ */
 record ModelMetadata(
         Calibration calibration,
         DecisionPolicy policy,
+        ModelOptions options,
         SortedMap<String, String> manifest,
         SortedMap<Long, String> names,
         List<SelfCheck> selfChecks) {
-    static final ModelMetadata NONE =
-            new ModelMetadata(Calibration.NONE, DecisionPolicy.STANDARD, new TreeMap<>(), new TreeMap<>(), List.of());
+    static final ModelMetadata NONE = new ModelMetadata(
+            Calibration.NONE, DecisionPolicy.STANDARD, ModelOptions.NONE, new TreeMap<>(), new TreeMap<>(), List.of());
 
     ModelMetadata {
-        manifest = Collections.unmodifiableSortedMap(new TreeMap<>(manifest));
+        manifest = Collections.unmodifiableSortedMap(options.writtenTo(manifest));
         names = Collections.unmodifiableSortedMap(new TreeMap<>(names));
         selfChecks = List.copyOf(selfChecks);
+    }
+
+    ModelMetadata withCalibration(Calibration other) {
+        return new ModelMetadata(other, policy, options, manifest, names, selfChecks);
+    }
+
+    ModelMetadata withPolicy(DecisionPolicy other) {
+        return new ModelMetadata(calibration, other, options, manifest, names, selfChecks);
+    }
+
+    ModelMetadata withOptions(ModelOptions other) {
+        return new ModelMetadata(calibration, policy, other, manifest, names, selfChecks);
+    }
+
+    /** Replaces the manifest, and the options that the new one mentions. */
+    ModelMetadata withManifest(Map<String, String> other) {
+        SortedMap<String, String> entries = new TreeMap<>(other);
+        return new ModelMetadata(calibration, policy, options.updatedFrom(entries), entries, names, selfChecks);
+    }
+
+    ModelMetadata withNames(Map<Long, String> other) {
+        return new ModelMetadata(calibration, policy, options, manifest, new TreeMap<>(other), selfChecks);
+    }
+
+    ModelMetadata withSelfChecks(List<SelfCheck> other) {
+        return new ModelMetadata(calibration, policy, options, manifest, names, other);
     }
 }

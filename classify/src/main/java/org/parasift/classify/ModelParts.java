@@ -1,8 +1,11 @@
 package org.parasift.classify;
 
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.parasift.classify.internal.legacy.TreeTopicPass;
@@ -11,6 +14,8 @@ import org.parasift.classify.internal.score.LinearScorer;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TreeScorer;
 import org.parasift.classify.internal.score.UnitScorer;
+import org.parasift.classify.internal.weights.LinearWeights;
+import org.parasift.classify.internal.weights.WeightChanges;
 import org.parasift.features.FeatureRecipe;
 import org.parasift.features.Knowledge;
 
@@ -90,117 +95,118 @@ record ModelParts(
         return scorer instanceof TreeScorer && (link == Link.EITHER || scorer.outputs() == 1);
     }
 
-    ModelParts with(Scorer other, Knowledge otherKnowledge) {
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                other,
-                otherKnowledge,
-                topic,
-                tuning,
-                otherLanguages,
-                omitted,
-                templates,
-                languageId,
-                segments);
+    /** Returns the weights of a linear model or of the fine-tuning stage. */
+    Optional<LinearWeights> linearWeights() {
+        return scorer instanceof LinearScorer linear
+                ? Optional.of(linear.weights())
+                : Optional.ofNullable(tuning).map(FineTuning::weights);
+    }
+
+    /** Returns the number of rows of {@link #linearWeights}. */
+    int size() {
+        return linearWeights().map(LinearWeights::rows).orElse(0);
+    }
+
+    long key(int row) {
+        return weightsWith(row).key(row);
+    }
+
+    /** Returns a weight. One column serves two labels, with opposite signs. */
+    double weight(int row, int label) {
+        LinearWeights weights = weightsWith(row);
+        Objects.checkIndex(label, labels.size());
+        if (weights.outputs() == 1) {
+            double weight = weights.weight(row, 0);
+            return label == 0 ? -weight : weight;
+        }
+        return weights.weight(row, label);
+    }
+
+    private LinearWeights weightsWith(int row) {
+        Objects.checkIndex(row, size());
+        return linearWeights().orElseThrow();
+    }
+
+    /** Keeps the highest of the {@link #linearWeights}, which must be present. */
+    ModelParts compact(int mostFeatures) {
+        if (tuning != null) {
+            return withTuning(tuning.compact(mostFeatures));
+        }
+        LinearWeights small = WeightChanges.compact(linearWeights().orElseThrow(), mostFeatures);
+        return changed(copy -> {
+            copy.scorer = new LinearScorer(small);
+            copy.knowledge = WeightChanges.only(small, knowledge);
+        });
+    }
+
+    ModelParts withScorer(Scorer other) {
+        return changed(copy -> copy.scorer = other);
+    }
+
+    ModelParts withKnowledge(Knowledge other) {
+        return changed(copy -> copy.knowledge = other);
     }
 
     /** Sets the topic filter, which replaces any topic score of the trees. */
-    ModelParts with(@Nullable TopicFilter other) {
-        Scorer rest = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                rest,
-                knowledge,
-                other,
-                tuning,
-                otherLanguages,
-                omitted,
-                templates,
-                languageId,
-                segments);
+    ModelParts withTopic(@Nullable TopicFilter other) {
+        return changed(copy -> {
+            copy.scorer = scorer instanceof TreeScorer trees ? TreeTopicPass.withoutTopicOutput(trees) : scorer;
+            copy.topic = other;
+        });
     }
 
-    ModelParts with(FineTuning other) {
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                scorer,
-                knowledge,
-                topic,
-                other,
-                otherLanguages,
-                omitted,
-                templates,
-                languageId,
-                segments);
+    ModelParts withTuning(FineTuning other) {
+        return changed(copy -> copy.tuning = other);
     }
 
-    ModelParts with(@Nullable Supplier<MarkupModel> newOtherLanguages, Set<FixedRule> newOmitted) {
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                scorer,
-                knowledge,
-                topic,
-                tuning,
-                newOtherLanguages,
-                newOmitted,
-                templates,
-                languageId,
-                segments);
+    ModelParts withOtherLanguages(@Nullable Supplier<MarkupModel> other) {
+        return changed(copy -> copy.otherLanguages = other);
     }
 
-    ModelParts with(SiteTemplates other) {
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                scorer,
-                knowledge,
-                topic,
-                tuning,
-                otherLanguages,
-                omitted,
-                other,
-                languageId,
-                segments);
+    ModelParts without(FixedRule rule) {
+        return changed(copy -> copy.omitted = rule.addedTo(omitted));
     }
 
-    ModelParts with(LanguageIdModel other) {
-        return new ModelParts(
-                recipe,
-                labels,
-                link,
-                scorer,
-                knowledge,
-                topic,
-                tuning,
-                otherLanguages,
-                omitted,
-                templates,
-                other,
-                segments);
+    ModelParts withTemplates(SiteTemplates other) {
+        return changed(copy -> copy.templates = other);
     }
 
-    ModelParts with(SegmentModel other) {
+    ModelParts withLanguageId(LanguageIdModel other) {
+        return changed(copy -> copy.languageId = other);
+    }
+
+    ModelParts withSegments(SegmentModel other) {
+        return changed(copy -> copy.segments = other);
+    }
+
+    private ModelParts changed(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new ModelParts(
                 recipe,
                 labels,
                 link,
-                scorer,
-                knowledge,
-                topic,
-                tuning,
-                otherLanguages,
-                omitted,
-                templates,
-                languageId,
-                other);
+                copy.scorer,
+                copy.knowledge,
+                copy.topic,
+                copy.tuning,
+                copy.otherLanguages,
+                copy.omitted,
+                copy.templates,
+                copy.languageId,
+                copy.segments);
+    }
+
+    /** A mutable copy of the parts that can be replaced. */
+    private final class Copy {
+        private Scorer scorer = scorer();
+        private Knowledge knowledge = knowledge();
+        private Set<FixedRule> omitted = omitted();
+        private SiteTemplates templates = templates();
+        private @Nullable TopicFilter topic = topic();
+        private @Nullable FineTuning tuning = tuning();
+        private @Nullable Supplier<MarkupModel> otherLanguages = otherLanguages();
+        private @Nullable LanguageIdModel languageId = languageId();
+        private @Nullable SegmentModel segments = segments();
     }
 }

@@ -155,12 +155,7 @@ final class ModelSections {
                         ? new TreeScorer(TreeSection.readEnsemble(from), smoothing, second)
                         : new LinearScorer(WeightSections.readWeights(from, knowledge.idf()));
             });
-            ModelMetadata metadata = new ModelMetadata(
-                    file.required("CALI", CalibrationSection::read),
-                    file.required("POLI", ModelSections::readPolicy),
-                    file.required("MANI", ModelContainer::readManifest),
-                    file.required("NAME", ModelSections::readNames),
-                    file.required("GOLD", from -> SelfCheck.readAll(from, labels.size())));
+            ModelMetadata metadata = readMetadata(file, labels.size());
             ModelParts parts = new ModelParts(
                     recipe,
                     labels,
@@ -185,6 +180,19 @@ final class ModelSections {
         } catch (IllegalArgumentException e) {
             throw new ModelFormatException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static ModelMetadata readMetadata(ModelContainer file, int labels) {
+        Calibration calibration = file.required("CALI", CalibrationSection::read);
+        DecisionPolicy policy = file.required("POLI", ModelSections::readPolicy);
+        SortedMap<String, String> manifest = file.required("MANI", ModelContainer::readManifest);
+        return new ModelMetadata(
+                calibration,
+                policy,
+                ModelOptions.NONE.updatedFrom(manifest),
+                manifest,
+                file.required("NAME", ModelSections::readNames),
+                file.required("GOLD", from -> SelfCheck.readAll(from, labels)));
     }
 
     private static DecisionPolicy readPolicy(ModelReader from) {

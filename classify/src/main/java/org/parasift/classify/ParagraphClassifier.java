@@ -109,7 +109,7 @@ public final class ParagraphClassifier {
                 new Analyzers(model.pipeline()::analyzer),
                 ArticleSettings.DEFAULT,
                 model.usesMarkup()
-                        ? new Markup(() -> MarkupModel.builtInFor(model.manifest()), false, null)
+                        ? new Markup(() -> MarkupModel.builtInFor(model.options()), false, null)
                         : Markup.NONE,
                 () -> "");
     }

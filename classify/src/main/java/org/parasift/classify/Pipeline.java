@@ -2,14 +2,16 @@ package org.parasift.classify;
 
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.parasift.classify.internal.columns.StorySentenceRule;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.language.RuleBasedDetector;
+import org.parasift.classify.internal.legacy.RecurringLines;
+import org.parasift.classify.internal.legacy.StrictStorySentences;
 import org.parasift.classify.internal.markup.BlockModel;
 import org.parasift.classify.internal.pipeline.Analyzer;
 import org.parasift.classify.internal.pipeline.CompiledModel;
 import org.parasift.classify.internal.pipeline.Generation;
 import org.parasift.classify.internal.score.OutputLayer;
-import org.parasift.classify.internal.score.RecurringLines;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModel;
 import org.parasift.classify.internal.score.TreeScorer;
@@ -20,9 +22,6 @@ import org.parasift.features.FeatureFamily;
 
 /** Compiles the parts of a model for prediction, and creates the analyzers that use them. Immutable and thread-safe. */
 final class Pipeline {
-    /** The manifest entry that keeps the topic filter's drop threshold when {@link Model#withDropThreshold} moves the other. */
-    static final String TOPIC_DROP_THRESHOLD = "topicFilter.dropThreshold";
-
     private final Generation generation;
     private final CompiledModel compiled;
     private final boolean usesSite;
@@ -62,7 +61,7 @@ final class Pipeline {
                 topic.map(filter -> filter.model().classifier()),
                 topic.map(TopicFilter::enabled).orElse(news && outputs > UnitScorer.TOPIC),
                 metadata.policy(),
-                topicPolicy(metadata),
+                metadata.options().topicPolicy(metadata.policy()),
                 parts.omitted(),
                 parts.templates().index(),
                 Optional.ofNullable(parts.segments()).map(SegmentModel::segmenter));
@@ -81,15 +80,6 @@ final class Pipeline {
                 new LanguageCheck(extractor.tokenizer(), parts.knowledge().lexicon()));
     }
 
-    private static DecisionPolicy topicPolicy(ModelMetadata metadata) {
-        String stored = metadata.manifest().get(TOPIC_DROP_THRESHOLD);
-        if (stored == null) {
-            return metadata.policy();
-        }
-        double drop = Double.parseDouble(stored);
-        return new DecisionPolicy(metadata.policy().dropLabel(), drop, drop);
-    }
-
     private static Optional<RecurringLines> siteMemory(ModelParts parts) {
         boolean learned = parts.recipe().families().stream().anyMatch(FeatureFamily.SiteMemory.class::isInstance);
         if (parts.link() != Link.EITHER || learned) {
@@ -99,10 +89,14 @@ final class Pipeline {
     }
 
     private static Scorer scorer(ModelParts parts) {
-        if (parts.omitted().contains(FixedRule.RUN_SMOOTHING) && parts.scorer() instanceof TreeScorer trees) {
-            return new TreeScorer(trees.trees(), Optional.empty(), trees.second());
+        if (!(parts.scorer() instanceof TreeScorer trees)) {
+            return parts.scorer();
         }
-        return parts.scorer();
+        return new TreeScorer(
+                trees.trees(),
+                parts.omitted().contains(FixedRule.RUN_SMOOTHING) ? Optional.empty() : trees.smoothing(),
+                trees.second(),
+                StrictStorySentences.areRequiredBy(trees) ? new StrictStorySentences() : StorySentenceRule.STANDARD);
     }
 
     /** Creates the passes and buffers for one thread. */

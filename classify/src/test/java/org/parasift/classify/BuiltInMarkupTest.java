@@ -12,7 +12,7 @@ class BuiltInMarkupTest {
     @Test
     void aNewModelUsesTheCurrentMarkupModel() {
         Model model = ParagraphClassifier.builtIn().model().withBuiltInMarkup();
-        assertThat(MarkupModel.builtInFor(model.manifest())).isSameAs(MarkupModel.builtIn());
+        assertThat(MarkupModel.builtInFor(model.options())).isSameAs(MarkupModel.builtIn());
     }
 
     @Test
@@ -20,14 +20,17 @@ class BuiltInMarkupTest {
         try (InputStream file = MarkupModel.class.getResourceAsStream("markup.psm")) {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(file.readAllBytes());
             assertThat(HexFormat.of().formatHex(hash))
-                    .as("markup.psm of release %s; to replace it, see docs/guides/retraining.md", MarkupModel.RELEASE)
+                    .as(
+                            "markup.psm of release %s; to replace it, see docs/guides/retraining.md",
+                            ModelOptions.CURRENT_MARKUP)
                     .isEqualTo("7b266a834aa91b75daebe1ac793866e802e80a7178fdda885bd2c34e3f207cf0");
         }
     }
 
     @Test
     void aModelOfAnEarlierReleaseKeepsItsMarkupModel() {
-        assertThat(MarkupModel.builtInFor(Map.of("markup", "built-in")).manifest())
+        assertThat(MarkupModel.builtInFor(ModelOptions.NONE.updatedFrom(Map.of("markup", "built-in")))
+                        .manifest())
                 .isNotEmpty()
                 .isNotEqualTo(MarkupModel.builtIn().manifest());
     }

@@ -67,6 +67,15 @@ class LanguageIdModelTest {
     }
 
     @Test
+    void theRuleForEnglishParagraphsCanBeSwitchedOff() {
+        Article article = ParagraphSplitter.split("a", HINDI + NOTICE);
+        int notice = article.paragraphs().size() - 1;
+        ParagraphClassifier without = ParagraphClassifier.of(classifier.model().without(FixedRule.ENGLISH_PARAGRAPH));
+        assertThat(classifier.classify(article).get(notice).basis()).isNotEqualTo(Basis.LANGUAGE_NEUTRAL);
+        assertThat(without.classify(article).get(notice).basis()).isEqualTo(Basis.LANGUAGE_NEUTRAL);
+    }
+
+    @Test
     void theTopicModelUsesTheIdentifierOfItsModel() {
         Article article = ParagraphSplitter.split("a", HINDI);
         assertThat(classifier.topic(article))

@@ -2,6 +2,7 @@ package org.parasift.classify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,16 @@ class RepeatsTest {
         CleanedArticle cleaned = cleaner.clean(body + body);
         assertThat(cleaned.text()).isEqualTo(body);
         assertThat(cleaned.removed()).extracting(RemovedSpan::reason).containsOnly("repeats earlier text");
+    }
+
+    @Test
+    void theRuleCanBeSwitchedOff() {
+        Model model = ParagraphClassifier.builtIn().model().without(FixedRule.REPEATED_PARAGRAPH);
+        ArticleCleaner without =
+                ArticleCleaner.of(ParagraphClassifier.of(model)).anyTopic();
+        assertThat(List.of(ENGLISH, SPANISH, JAPANESE))
+                .anyMatch(body -> !without.clean(body + body).text().equals(body));
+        assertThat(FixedRule.REPEATED_PARAGRAPH.isForMarkup()).isFalse();
     }
 
     @Test

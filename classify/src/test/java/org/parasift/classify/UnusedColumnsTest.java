@@ -59,7 +59,7 @@ class UnusedColumnsTest {
         FeatureExtractor extractor = model.pipeline().extractor();
         Page page = new Page();
         ContextScorer scorer =
-                new ContextScorer(first.trees(), first.smoothing(), second.map(Trees::ensemble), extractor, page);
+                new TreeScorer(first.trees(), first.smoothing(), second.map(Trees::ensemble)).worker(extractor, page);
         Layout layout = new Layout(ARTICLE);
         scorer.reset(layout);
         page.open(layout.article(), extractor.tokenizer());

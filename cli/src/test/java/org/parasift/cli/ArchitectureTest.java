@@ -45,6 +45,7 @@ import org.parasift.cli.command.Verbs;
 /** The rules of docs/internals/architecture.md that neither Maven nor the compiler enforces. Each field is one rule. */
 @AnalyzeClasses(packages = "org.parasift", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
+    private static final String LEGACY = "org.parasift.classify.internal.legacy";
     private static final String[] IO = {"org.parasift.io..", "org.parasift.train.io.."};
     private static final String[] BUILT_IN_TRAINERS = {
         "org.parasift.train.news..", "org.parasift.train.markup..", "org.parasift.train.topic.."
@@ -126,6 +127,17 @@ class ArchitectureTest {
             .resideOutsideOfPackage("org.parasift.classify.internal.pipeline")
             .should()
             .callMethodWhere(target(owner(assignableTo(Pass.class))).and(target(nameMatching("run"))));
+
+    /** The code that runs a model therefore has no branches for earlier releases. */
+    @ArchTest
+    static final ArchRule onlyClassesThatAssembleAModelUseLegacyCode = noClasses()
+            .that()
+            .resideOutsideOfPackage(LEGACY)
+            .and()
+            .haveNameNotMatching("org\\.parasift\\.classify\\.(.*\\.)?(Generation|Pipeline|ModelParts|MarkupModel)")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage(LEGACY);
 
     @ArchTest
     static final ArchRule generalTrainingDoesNotDependOnTheBuiltInModelTrainers = noClasses()

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -53,6 +55,17 @@ class ReleasedModelsTest {
                     .containsExactlyElementsOf(
                             new String(expected.readAllBytes(), UTF_8).lines().toList());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"09d27df", "d938787", "af170ad8", "9c881a35", "ec7b20c3"})
+    void isWrittenAgainWithTheSameBytes(String release) throws IOException, InterruptedException {
+        byte[] stored = resource(release, "news.psm").readAllBytes();
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        ModelFile.write(ModelFile.read(new ByteArrayInputStream(stored)), written);
+        assertThat(Arrays.mismatch(written.toByteArray(), stored))
+                .as("first difference")
+                .isEqualTo(-1);
     }
 
     /** The expected probability is the output of release 0.3.0. */

@@ -75,7 +75,7 @@ public final class LayoutColumns {
 
     private static final float NONE = SentenceScores.NONE;
 
-    private final boolean legacy;
+    private final StorySentenceRule rule;
     private final int[] scoreColumns;
     private final SentenceScores sentences;
     private final UnseparatedSentences unseparated;
@@ -129,13 +129,9 @@ public final class LayoutColumns {
         }
     }
 
-    /**
-     * Creates the columns. The values of unused ones are undefined.
-     *
-     * @param legacy selects the sentence handling of stored models that predate {@link VoiceColumns}
-     */
-    public LayoutColumns(FeatureExtractor extractor, boolean legacy, UsedColumns used) {
-        this.legacy = legacy;
+    /** Creates the columns. The values of unused ones are undefined. */
+    public LayoutColumns(FeatureExtractor extractor, StorySentenceRule rule, UsedColumns used) {
+        this.rule = rule;
         this.used = used;
         scoreColumns = SCORES.stream().mapToInt(extractor.columns()::indexOf).toArray();
         SentenceScorer scorer =
@@ -353,7 +349,7 @@ public final class LayoutColumns {
     private String scoreSentences(Line line, int textStart) {
         Scores whole = new Scores(line.scores[SPAM], line.scores[PAGE], line.scores[NOTICE]);
         sentences.open(line.text, textStart, !line.isClearlyStory(), whole);
-        return legacy ? sentences.legacyStorySentence() : sentences.storySentence();
+        return rule.select(sentences);
     }
 
     /** Returns the story sentence of a filled paragraph that also has boilerplate wording, or an empty string. */
@@ -369,12 +365,11 @@ public final class LayoutColumns {
     }
 
     private String findStorySentence(Line line) {
-        // Corrections and link text paraphrase the story without being part of it.
-        if (!legacy && (line.form == LineForm.NOTE || line.form == LineForm.LINKS)) {
+        if (!rule.appliesTo(line.form)) {
             return "";
         }
         String sentence =
                 line.punctuatedSentence == null ? scoreSentences(line, textStart(line)) : line.punctuatedSentence;
-        return legacy || !sentence.isEmpty() ? sentence : unseparated.find(line.text);
+        return sentence.isEmpty() && rule.searchesUnseparatedText() ? unseparated.find(line.text) : sentence;
     }
 }

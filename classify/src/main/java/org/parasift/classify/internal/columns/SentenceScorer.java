@@ -4,7 +4,7 @@ import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
 
 /** Computes the text scores of part of a paragraph. Not thread-safe. */
-final class SentenceScorer {
+public final class SentenceScorer {
     /** The score of an unmistakable prompt such as "Subscribe now." */
     static final float PROMPT = 4;
 
@@ -16,8 +16,8 @@ final class SentenceScorer {
     private final float[] row;
 
     /** Three text scores, as log-odds of boilerplate. */
-    record Scores(float spam, float page, float notice) {
-        float boilerplate() {
+    public record Scores(float spam, float page, float notice) {
+        public float boilerplate() {
             return spam + page;
         }
 
@@ -26,7 +26,7 @@ final class SentenceScorer {
             return boilerplate() + notice < -4;
         }
 
-        boolean isProbablyStory() {
+        public boolean isProbablyStory() {
             return notice < -1 && boilerplate() < 0;
         }
 

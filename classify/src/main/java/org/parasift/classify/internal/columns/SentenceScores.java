@@ -5,7 +5,7 @@ import org.parasift.classify.internal.columns.SentenceScorer.Scores;
 import org.parasift.classify.internal.text.SentenceEnds;
 
 /** Scores each sentence of a paragraph, so that attached boilerplate does not hide a story sentence. Not thread-safe. */
-final class SentenceScores {
+public final class SentenceScores {
     /** The names of the columns that {@link #fill} writes. */
     static final List<String> NAMES = List.of(
             "line:sentences",
@@ -97,16 +97,28 @@ final class SentenceScores {
         return bestIf(isStory && (!opensAsNotice || isClear), highest);
     }
 
-    /** Applies the stricter test that models without {@link VoiceColumns} were calibrated with. Their predictions depend on it. */
-    String legacyStorySentence() {
-        return bestIf(best.isProbablyStory() && (first.boilerplate() <= 0 || opensWithShortPrompt()), highestSpam);
+    /** Returns the scores of the first sentence. */
+    public Scores first() {
+        return first;
     }
 
-    private boolean opensWithShortPrompt() {
+    /** Returns the scores of the most story-like sentence. */
+    public Scores best() {
+        return best;
+    }
+
+    /** Returns the highest spam score of any sentence. */
+    public float highestSpam() {
+        return highestSpam;
+    }
+
+    /** Returns whether the first sentence is a short, unmistakable prompt. */
+    public boolean opensWithShortPrompt() {
         return first.spam() >= SentenceScorer.PROMPT && firstLength <= PROSE;
     }
 
-    private String bestIf(boolean isStory, float highest) {
+    /** Returns the best sentence if it is story text in a paragraph whose {@code highest} score shows boilerplate, or an empty string. */
+    public String bestIf(boolean isStory, float highest) {
         boolean mixed =
                 isStory && (highest > 1 || start > 0) && (bestStart == start || text.charAt(bestEnd - 1) != '?');
         return mixed ? text.substring(bestStart, bestEnd) : "";

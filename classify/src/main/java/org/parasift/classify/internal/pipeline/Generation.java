@@ -9,6 +9,7 @@ import org.parasift.classify.internal.columns.LayoutColumns;
 import org.parasift.classify.internal.language.LearnedDetector;
 import org.parasift.classify.internal.legacy.LegacyLayout;
 import org.parasift.classify.internal.legacy.LineFormWeights;
+import org.parasift.classify.internal.legacy.RecurringLines;
 import org.parasift.classify.internal.legacy.TreeTopicPass;
 import org.parasift.classify.internal.pass.DecisionPass;
 import org.parasift.classify.internal.pass.EnglishParagraphPass;
@@ -26,7 +27,6 @@ import org.parasift.classify.internal.pass.TopicPass;
 import org.parasift.classify.internal.score.ContextScorer;
 import org.parasift.classify.internal.score.Correction;
 import org.parasift.classify.internal.score.PreparedText;
-import org.parasift.classify.internal.score.RecurringLines;
 import org.parasift.classify.internal.score.ScoreAdjustment;
 import org.parasift.classify.internal.score.Scorer;
 import org.parasift.classify.internal.score.TextModelScorer;
@@ -161,10 +161,12 @@ public enum Generation {
         // others assume that the text model has scored the whole article.
         if (model.language().orElseThrow() instanceof LearnedDetector learned) {
             boolean cleansOtherLanguages = model.languageNeutral().isPresent();
-            if (cleansOtherLanguages) {
+            if (cleansOtherLanguages && model.uses(FixedRule.ENGLISH_PARAGRAPH)) {
                 passes.add(new EnglishParagraphPass(scorer, learned.englishCheck()));
             }
-            passes.add(new RepeatPass(scorer, cleansOtherLanguages));
+            if (model.uses(FixedRule.REPEATED_PARAGRAPH)) {
+                passes.add(new RepeatPass(scorer, cleansOtherLanguages));
+            }
         }
         return List.copyOf(passes);
     }

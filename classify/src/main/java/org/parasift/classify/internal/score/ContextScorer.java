@@ -9,6 +9,7 @@ import org.parasift.classify.Reason;
 import org.parasift.classify.RunSmoothing;
 import org.parasift.classify.internal.columns.ContextColumns;
 import org.parasift.classify.internal.columns.LayoutColumns;
+import org.parasift.classify.internal.columns.StorySentenceRule;
 import org.parasift.classify.internal.columns.VoiceColumns;
 import org.parasift.classify.internal.text.Layout;
 import org.parasift.classify.internal.text.PlaceColumns;
@@ -76,6 +77,7 @@ public final class ContextScorer implements Scorer.Worker {
             Ensemble trees,
             Optional<RunSmoothing> smoothing,
             Optional<Ensemble> second,
+            StorySentenceRule storySentences,
             FeatureExtractor extractor,
             Page page) {
         this.extractor = extractor;
@@ -86,10 +88,10 @@ public final class ContextScorer implements Scorer.Worker {
         this.readsPlaces = second.isPresent() && readsPlaces(second.get());
         this.columns = trees.columns().size();
         this.outputs = trees.outputs();
-        boolean legacy = second.isPresent() && !second.get().columns().containsAll(VoiceColumns.NAMES);
         UsedColumns used = second.map(UsedColumns::of).orElse(UsedColumns.ALL);
         this.context = new ContextColumns(used);
-        this.layout = LayoutColumns.applyTo(trees.columns()) ? new LayoutColumns(extractor, legacy, used) : null;
+        this.layout =
+                LayoutColumns.applyTo(trees.columns()) ? new LayoutColumns(extractor, storySentences, used) : null;
         this.place = new PlaceColumns(used);
         this.width = names(trees.columns()).size();
         this.firstScratch = new Ensemble.Scratch(columns, outputs);

@@ -8,7 +8,7 @@ import org.parasift.features.Page;
 public final class ScoredParagraph {
     public final PreparedText text;
     final FeatureExtractor extractor;
-    final Page page;
+    public final Page page;
     final FeatureVector features = new FeatureVector();
 
     /** The paragraph's index in the text. */
@@ -18,7 +18,7 @@ public final class ScoredParagraph {
     public final double[] scores;
 
     /** The key of the article's site. */
-    long site;
+    public long site;
 
     /** The spam score before fine-tuning. */
     double untuned;

@@ -3,6 +3,7 @@ package org.parasift.classify.internal.score;
 import java.util.List;
 import java.util.Optional;
 import org.parasift.classify.RunSmoothing;
+import org.parasift.classify.internal.columns.StorySentenceRule;
 import org.parasift.classify.internal.tree.Ensemble;
 import org.parasift.features.FeatureExtractor;
 import org.parasift.features.Page;
@@ -13,8 +14,10 @@ import org.parasift.features.Page;
  * @param trees the first stage
  * @param smoothing the smoothing of one first-stage score
  * @param second the second stage
+ * @param storySentences finds story text in paragraphs with boilerplate wording
  */
-public record TreeScorer(Ensemble trees, Optional<RunSmoothing> smoothing, Optional<Ensemble> second)
+public record TreeScorer(
+        Ensemble trees, Optional<RunSmoothing> smoothing, Optional<Ensemble> second, StorySentenceRule storySentences)
         implements Scorer {
     public TreeScorer {
         if (smoothing.isPresent() && smoothing.get().output() >= trees.outputs()) {
@@ -29,6 +32,11 @@ public record TreeScorer(Ensemble trees, Optional<RunSmoothing> smoothing, Optio
                     + second.get().columns().size() + " columns do not match first-stage trees with " + trees.outputs()
                     + " scores over " + trees.columns().size());
         }
+    }
+
+    /** Creates a scorer with the standard rule for story sentences. */
+    public TreeScorer(Ensemble trees, Optional<RunSmoothing> smoothing, Optional<Ensemble> second) {
+        this(trees, smoothing, second, StorySentenceRule.STANDARD);
     }
 
     /** Checks that a recipe has the columns that the trees refer to by index. */
@@ -56,6 +64,6 @@ public record TreeScorer(Ensemble trees, Optional<RunSmoothing> smoothing, Optio
 
     @Override
     public ContextScorer worker(FeatureExtractor extractor, Page page) {
-        return new ContextScorer(trees, smoothing, second, extractor, page);
+        return new ContextScorer(trees, smoothing, second, storySentences, extractor, page);
     }
 }

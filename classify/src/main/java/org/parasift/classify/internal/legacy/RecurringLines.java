@@ -1,7 +1,9 @@
-package org.parasift.classify.internal.score;
+package org.parasift.classify.internal.legacy;
 
 import java.util.List;
 import org.parasift.classify.Reason;
+import org.parasift.classify.internal.score.ScoreAdjustment;
+import org.parasift.classify.internal.score.ScoredParagraph;
 import org.parasift.features.LineMemory;
 
 /**

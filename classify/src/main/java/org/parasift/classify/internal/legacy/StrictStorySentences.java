@@ -1,0 +1,34 @@
+package org.parasift.classify.internal.legacy;
+
+import org.jspecify.annotations.Nullable;
+import org.parasift.classify.internal.columns.SentenceScores;
+import org.parasift.classify.internal.columns.StorySentenceRule;
+import org.parasift.classify.internal.columns.VoiceColumns;
+import org.parasift.classify.internal.score.TreeScorer;
+import org.parasift.classify.internal.text.LineForm;
+
+/** The stricter test for story sentences that models without {@link VoiceColumns} were calibrated with. */
+public final class StrictStorySentences implements StorySentenceRule {
+    /** Returns whether the trees of a model require this rule. */
+    public static boolean areRequiredBy(TreeScorer trees) {
+        return trees.second()
+                .filter(second -> !second.columns().containsAll(VoiceColumns.NAMES))
+                .isPresent();
+    }
+
+    @Override
+    public boolean appliesTo(@Nullable LineForm form) {
+        return true;
+    }
+
+    @Override
+    public String select(SentenceScores sentences) {
+        boolean opensWell = sentences.first().boilerplate() <= 0 || sentences.opensWithShortPrompt();
+        return sentences.bestIf(sentences.best().isProbablyStory() && opensWell, sentences.highestSpam());
+    }
+
+    @Override
+    public boolean searchesUnseparatedText() {
+        return false;
+    }
+}
