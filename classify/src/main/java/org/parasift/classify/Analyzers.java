@@ -10,7 +10,7 @@ import org.parasift.classify.internal.pipeline.Analyzer;
  * Gives each thread its own analyzer. An analyzer's buffers grow with the longest article, so an idle one is only softly
  * reachable. A caller that runs out of memory, inside or outside the analyzer, can then continue with the next article.
  */
-final class Analyzers {
+class Analyzers {
     private final Supplier<Analyzer> factory;
 
     @SuppressWarnings("ThreadLocalUsage") // each model has its own analyzers

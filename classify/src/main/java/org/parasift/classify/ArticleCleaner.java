@@ -90,7 +90,10 @@ public final class ArticleCleaner {
     public CleanedArticle clean(Article article) {
         boolean rescued = exempt.test(article, classifier.settings().title());
         ParagraphClassifier own = rescued ? classifier.anyTopic() : classifier;
-        return new CleanedArticle(article, own, Predictions.of(own, article, rules, wholeLines), keepAtLeast, rescued);
+        ArticleAnalysis analysis = own.analyze(article, wholeLines);
+        Predictions predictions =
+                Predictions.of(analysis, article, rules, own.model().policy().dropLabel());
+        return new CleanedArticle(article, own, analysis, predictions, keepAtLeast, rescued);
     }
 
     /**

@@ -2,10 +2,13 @@ package org.parasift.classify;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ParagraphClassifier.Dropped;
 import org.parasift.classify.Predictions.Entry;
 import org.parasift.classify.internal.text.ParagraphCuts;
 import org.parasift.classify.internal.text.SegmentCuts;
@@ -18,15 +21,17 @@ import org.parasift.text.Paragraph;
  */
 public final class CleanedArticle {
     private final Article original;
+
+    /** Computes the reasons on demand. */
     private final ParagraphClassifier classifier;
+
+    private final ArticleAnalysis analysis;
     private final Predictions predictions;
     private final List<List<Entry>> segmentsByParagraph;
     private final List<Verdict> verdicts;
     private final List<Verdict> segments;
     private final Outcome outcome;
     private final boolean rescued;
-    private final @Nullable Topic topic;
-    private final String language;
     private final List<Cut> cuts = new ArrayList<>();
     private final int removedParagraphs;
 
@@ -38,19 +43,19 @@ public final class CleanedArticle {
     CleanedArticle(
             Article original,
             ParagraphClassifier classifier,
+            ArticleAnalysis analysis,
             Predictions predictions,
             double keepAtLeast,
             boolean rescued) {
         this.rescued = rescued;
         this.original = original;
         this.classifier = classifier;
+        this.analysis = analysis;
         this.predictions = predictions;
         this.segmentsByParagraph = predictions.segmentsByParagraph();
         this.verdicts = predictions.paragraphs().stream().map(Entry::verdict).toList();
         this.segments = predictions.segments().stream().map(Entry::verdict).toList();
         this.outcome = Outcome.of(segments, keepAtLeast);
-        this.topic = classifier.topic(original).orElse(null);
-        this.language = classifier.language(original);
         for (ParagraphCuts.Span span : ParagraphCuts.spans(original, this::isRemoved)) {
             cuts.add(new Cut(span, predictions.paragraphs().get(span.paragraph().index())));
         }
@@ -123,7 +128,7 @@ public final class CleanedArticle {
      */
     public synchronized List<RemovedSpan> removed() {
         if (removed == null) {
-            removed = cuts.stream().map(this::explain).toList();
+            removed = explainCuts();
         }
         return removed;
     }
@@ -151,20 +156,19 @@ public final class CleanedArticle {
     /** {@return whether the article is off-topic and all its paragraphs are removed} */
     public boolean isDroppedAsOffTopic() {
         // Older models score the topic without a topic model.
-        boolean offTopic = topic == null
-                ? verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT)
-                : topic.status() == Topic.Status.OFF_TOPIC;
+        boolean offTopic = topic().map(topic -> topic.status() == Topic.Status.OFF_TOPIC)
+                .orElseGet(() -> verdicts.stream().anyMatch(verdict -> verdict.basis() == Basis.SUBJECT));
         return offTopic && removedParagraphs == verdicts.size();
     }
 
     /** {@return the article's topic status and probability, or empty if the model has no topic model} */
     public Optional<Topic> topic() {
-        return Optional.ofNullable(topic);
+        return analysis.topic();
     }
 
     /** {@return the code of the article's language, such as {@code en}, or {@code und} if it is unknown} */
     public String language() {
-        return language;
+        return analysis.language();
     }
 
     /** {@return the article before cleaning} */
@@ -204,7 +208,7 @@ public final class CleanedArticle {
      */
     public Optional<Template> template(int paragraph) {
         return verdicts.get(paragraph).basis() == Basis.TEMPLATE
-                ? classifier.template(original, paragraph)
+                ? analysis.paragraphs().template(paragraph)
                 : Optional.empty();
     }
 
@@ -231,21 +235,28 @@ public final class CleanedArticle {
             return template(paragraph);
         }
         return entry.verdict().basis() == Basis.TEMPLATE
-                ? classifier.segmentTemplate(original, entry.index())
+                ? analysis.segments().template(entry.index())
                 : Optional.empty();
     }
 
-    private RemovedSpan explain(Cut cut) {
-        String text = original.text().substring(cut.span.start(), cut.span.end());
-        return new RemovedSpan(cut.entry.verdict(), cut.span.start(), cut.span.end(), text, reason(cut.entry));
+    private List<RemovedSpan> explainCuts() {
+        List<Dropped> byModel = cuts.stream()
+                .map(Cut::entry)
+                .filter(entry -> entry.rule().isEmpty())
+                .map(this::dropped)
+                .toList();
+        Iterator<String> reasons = classifier.removalReasons(original, byModel).iterator();
+        List<RemovedSpan> spans = new ArrayList<>(cuts.size());
+        for (Cut cut : cuts) {
+            String text = original.text().substring(cut.span.start(), cut.span.end());
+            String reason = cut.entry.rule().isEmpty() ? reasons.next() : cut.entry.rule();
+            spans.add(new RemovedSpan(cut.entry.verdict(), cut.span.start(), cut.span.end(), text, reason));
+        }
+        return List.copyOf(spans);
     }
 
-    private String reason(Entry entry) {
-        if (!entry.rule().isEmpty()) {
-            return entry.rule();
-        }
-        return isRemoved(entry.verdict().paragraph().index())
-                ? classifier.removalReason(original, entry.verdict())
-                : classifier.removalReason(original, entry.index(), entry.verdict());
+    private Dropped dropped(Entry entry) {
+        boolean isWholeParagraph = isRemoved(entry.verdict().paragraph().index());
+        return new Dropped(entry.verdict(), isWholeParagraph ? OptionalInt.empty() : OptionalInt.of(entry.index()));
     }
 }

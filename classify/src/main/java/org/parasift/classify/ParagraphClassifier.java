@@ -1,14 +1,17 @@
 package org.parasift.classify;
 
+import static org.parasift.classify.ArticleAnalysis.verdict;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.parasift.classify.ArticleAnalysis.Spans;
 import org.parasift.classify.internal.language.LanguageDetector;
 import org.parasift.classify.internal.markup.BlockScores;
 import org.parasift.classify.internal.pipeline.Analyzer;
@@ -17,12 +20,10 @@ import org.parasift.classify.internal.pipeline.RemovalReasons;
 import org.parasift.classify.internal.pipeline.ScoredPage;
 import org.parasift.classify.internal.pipeline.ScoredSegment;
 import org.parasift.classify.internal.score.MarkupScorer;
-import org.parasift.classify.internal.score.TemplateScorer;
 import org.parasift.classify.internal.text.SiteNames;
 import org.parasift.classify.internal.unit.ArticleSettings;
 import org.parasift.classify.internal.unit.ArticleTopic;
 import org.parasift.classify.internal.unit.Unit;
-import org.parasift.classify.internal.unit.UnitPrediction;
 import org.parasift.classify.internal.unit.UnitTable;
 import org.parasift.text.Article;
 import org.parasift.text.Paragraph;
@@ -104,14 +105,14 @@ public final class ParagraphClassifier {
      * @return the classifier
      */
     public static ParagraphClassifier of(Model model) {
-        return new ParagraphClassifier(
-                model,
-                new Analyzers(model.pipeline()::analyzer),
-                ArticleSettings.DEFAULT,
-                model.usesMarkup()
-                        ? new Markup(() -> MarkupModel.builtInFor(model.options()), false, null)
-                        : Markup.NONE,
-                () -> "");
+        return of(model, new Analyzers(model.pipeline()::analyzer));
+    }
+
+    static ParagraphClassifier of(Model model, Analyzers analyzers) {
+        ModelOptions options = model.options();
+        Markup markup =
+                options.usesMarkup() ? new Markup(() -> MarkupModel.builtInFor(options), false, null) : Markup.NONE;
+        return new ParagraphClassifier(model, analyzers, ArticleSettings.DEFAULT, markup, () -> "");
     }
 
     /** {@return the text model, which also supplies the thresholds and the topic filter for web pages} */
@@ -274,7 +275,7 @@ public final class ParagraphClassifier {
     public String language(Article article) {
         return model.pipeline().languageDetector().isEmpty()
                 ? LanguageDetector.UNKNOWN
-                : analyzers.use(analyzer -> analyze(analyzer, article).language());
+                : analyzers.use(analyzer -> table(analyzer, article).language());
     }
 
     /**
@@ -298,19 +299,14 @@ public final class ParagraphClassifier {
      * @return one prediction per paragraph, in order
      */
     public List<Verdict> classify(Article article) {
-        return analyzers.use(analyzer -> classify(analyzer, article));
-    }
-
-    private List<Verdict> classify(Analyzer analyzer, Article article) {
-        if (!settings.anyTopic()) {
-            analyzer.discard(); // so that benchmarks measure every call
-        }
-        UnitTable table = analyze(analyzer, article);
-        List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
-        for (Paragraph paragraph : article.paragraphs()) {
-            verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
-        }
-        return verdicts;
+        return analyzers.use(analyzer -> {
+            UnitTable table = newTable(analyzer, article);
+            List<Verdict> verdicts = new ArrayList<>(article.paragraphs().size());
+            for (Paragraph paragraph : article.paragraphs()) {
+                verdicts.add(verdict(table.ofLine(paragraph.index()), paragraph));
+            }
+            return verdicts;
+        });
     }
 
     /**
@@ -351,24 +347,8 @@ public final class ParagraphClassifier {
         return analyzers.use(analyzer -> analyzer.restoreLineBreaks(article));
     }
 
-    /** Returns the segments that continue the paragraph of the previous one after a misplaced line break. */
-    @SuppressWarnings("ReferenceEquality") // joined lines share their row
-    BitSet continuations(Article article) {
-        List<ScoredSegment> segments = segments(article);
-        BitSet continuations = new BitSet();
-        for (int i = 1; i < segments.size(); i++) {
-            Unit row = segments.get(i).row();
-            continuations.set(i, row == segments.get(i - 1).row() && !row.isTable);
-        }
-        return continuations;
-    }
-
-    private List<ScoredSegment> segments(Article article) {
-        return analyzers.use(analyzer -> segments(analyzer, article));
-    }
-
     private List<ScoredSegment> segments(Analyzer analyzer, Article article) {
-        return analyzer.segments(analyze(analyzer, article));
+        return analyzer.segments(table(analyzer, article));
     }
 
     /**
@@ -402,7 +382,7 @@ public final class ParagraphClassifier {
      */
     public Explanation explain(Article article, int paragraph) {
         return analyzers.use(analyzer ->
-                explanation(analyze(analyzer, article), article.paragraphs().get(paragraph)));
+                explanation(table(analyzer, article), article.paragraphs().get(paragraph)));
     }
 
     /**
@@ -413,7 +393,7 @@ public final class ParagraphClassifier {
      */
     public List<Explanation> explain(Article article) {
         return analyzers.use(analyzer -> {
-            UnitTable table = analyze(analyzer, article);
+            UnitTable table = table(analyzer, article);
             return article.paragraphs().stream()
                     .map(paragraph -> explanation(table, paragraph))
                     .toList();
@@ -425,42 +405,57 @@ public final class ParagraphClassifier {
         return new Session(model, settings);
     }
 
-    /** Returns the template that decides a paragraph, if any. */
-    Optional<Template> template(Article article, int paragraph) {
-        return analyzers.use(analyzer -> template(analyze(analyzer, article).ofLine(paragraph)));
+    /** Computes all results for an article in one request. If {@code wholeLines} is true, each paragraph is one segment. */
+    ArticleAnalysis analyze(Article article, boolean wholeLines) {
+        return analyzers.use(analyzer -> {
+            UnitTable table = newTable(analyzer, article);
+            Spans paragraphs = Spans.of(ScoredSegment.wholeLines(article, table));
+            Spans segments = paragraphs;
+            Set<Integer> continuations = Set.of();
+            if (!wholeLines && model.segmentModel().isPresent()) {
+                List<ScoredSegment> found = analyzer.segments(table);
+                segments = Spans.of(found);
+                continuations = ArticleAnalysis.continuations(found);
+            }
+            Optional<Topic> topic =
+                    model.topicFilter().map(present -> analyzer.topic(table).result());
+            return new ArticleAnalysis(paragraphs, segments, continuations, topic, table.language());
+        });
     }
 
-    /** Returns the template that decides the segment with an index in {@link #classifySegments}, if any. */
-    Optional<Template> segmentTemplate(Article article, int segment) {
-        return template(segments(article).get(segment).row());
+    /**
+     * A dropped paragraph or segment.
+     *
+     * @param segment its index in {@link #classifySegments}; empty for a whole paragraph
+     */
+    record Dropped(Verdict verdict, OptionalInt segment) {}
+
+    /** Describes in one request why paragraphs and segments are dropped. The article is analyzed only if that is needed. */
+    List<String> removalReasons(Article article, List<Dropped> dropped) {
+        return analyzers.use(analyzer -> dropped.stream()
+                .map(one ->
+                        RemovalReasons.of(one.verdict.basis()).orElseGet(() -> reasonInScores(analyzer, article, one)))
+                .toList());
     }
 
-    private static Optional<Template> template(Unit row) {
-        return row.prediction.scores().scorer() instanceof TemplateScorer scorer
-                ? Optional.of(scorer.template())
-                : Optional.empty();
+    private String reasonInScores(Analyzer analyzer, Article article, Dropped dropped) {
+        Unit unit = dropped.segment.isPresent()
+                ? segments(analyzer, article).get(dropped.segment.getAsInt()).row()
+                : table(analyzer, article).ofLine(dropped.verdict.paragraph().index());
+        return RemovalReasons.of(
+                dropped.verdict, unit.prediction, model.policy().dropLabel());
     }
 
-    /** Describes why a paragraph is dropped. */
-    String removalReason(Article article, Verdict verdict) {
-        return removalReason(verdict, analyzer -> analyze(analyzer, article)
-                .ofLine(verdict.paragraph().index()));
-    }
-
-    /** Describes why the segment with an index in {@link #classifySegments} is dropped. */
-    String removalReason(Article article, int segment, Verdict verdict) {
-        return removalReason(
-                verdict, analyzer -> segments(analyzer, article).get(segment).row());
-    }
-
-    private String removalReason(Verdict verdict, Function<Analyzer, Unit> row) {
-        return RemovalReasons.of(verdict.basis())
-                .orElseGet(() -> analyzers.use(analyzer -> RemovalReasons.of(
-                        verdict, row.apply(analyzer).prediction, model.policy().dropLabel())));
+    /** Analyzes an article even if it is cached, so that benchmarks measure every call. Only {@link #anyTopic()} reuses scores. */
+    private UnitTable newTable(Analyzer analyzer, Article article) {
+        if (!settings.anyTopic()) {
+            analyzer.discard();
+        }
+        return table(analyzer, article);
     }
 
     /** Analyzes an article by its markup if it is the text of the configured page, or else by its text. */
-    private UnitTable analyze(Analyzer analyzer, Article article) {
+    private UnitTable table(Analyzer analyzer, Article article) {
         if (markup.model == null
                 || markup.page == null
                 || !markup.page.article().equals(article)) {
@@ -477,22 +472,11 @@ public final class ParagraphClassifier {
     }
 
     private ArticleTopic articleTopic(Analyzer analyzer, Article article) {
-        return analyzer.topic(analyze(analyzer, article));
+        return analyzer.topic(table(analyzer, article));
     }
 
     private static Explanation explanation(UnitTable table, Paragraph paragraph) {
         Unit unit = table.ofLine(paragraph.index());
         return unit.prediction.explain(verdict(unit, paragraph));
-    }
-
-    private static Verdict verdict(Unit unit, Paragraph paragraph) {
-        UnitPrediction prediction = unit.prediction;
-        return new Verdict(
-                paragraph,
-                prediction.labels().get(prediction.label()),
-                prediction.probabilities()[prediction.label()],
-                unit.decision,
-                new Probabilities(prediction.labels(), prediction.probabilities()),
-                unit.basis);
     }
 }

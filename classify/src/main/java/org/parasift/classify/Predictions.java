@@ -1,11 +1,11 @@
 package org.parasift.classify;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.parasift.classify.PhraseRules.Phrase;
@@ -44,20 +44,17 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
         }
     }
 
-    /** Classifies an article. If {@code wholeLines} is true, each paragraph is one segment. */
-    static Predictions of(ParagraphClassifier classifier, Article article, PhraseRules rules, boolean wholeLines) {
-        List<Entry> paragraphs = entries(classifier.classify(article));
-        Predictions own =
-                new Predictions(paragraphs, wholeLines ? paragraphs : entries(classifier.classifySegments(article)));
+    /** Applies phrase rules to the analysis of an article. */
+    static Predictions of(ArticleAnalysis analysis, Article article, PhraseRules rules, String dropLabel) {
+        Predictions own = new Predictions(
+                entries(analysis.paragraphs().verdicts()),
+                entries(analysis.segments().verdicts()));
         if (rules.isEmpty()) {
             return own;
         }
         Map<Integer, Phrase> phrases = own.find(rules, article);
-        // Older models apply a phrase to its own line only.
-        if (!wholeLines && classifier.model().segmentModel().isPresent()) {
-            spread(phrases, classifier.continuations(article), own.segments.size());
-        }
-        return own.overridden(article, phrases, classifier.model().policy().dropLabel());
+        spread(phrases, analysis.continuations(), own.segments.size());
+        return own.overridden(article, phrases, dropLabel);
     }
 
     private static List<Entry> entries(List<Verdict> verdicts) {
@@ -94,9 +91,12 @@ record Predictions(List<Entry> paragraphs, List<Entry> segments) {
     }
 
     /** Applies the best phrase in a paragraph that is broken over several lines to all of them. */
-    private static void spread(Map<Integer, Phrase> phrases, BitSet continuations, int segments) {
+    private static void spread(Map<Integer, Phrase> phrases, Set<Integer> continuations, int segments) {
         for (int first = 0, end; first < segments; first = end) {
-            end = continuations.nextClearBit(first + 1);
+            end = first + 1;
+            while (continuations.contains(end)) {
+                end++;
+            }
             List<Integer> joined = IntStream.range(first, end).boxed().toList();
             best(joined.stream(), phrases).ifPresent(phrase -> joined.forEach(segment -> phrases.put(segment, phrase)));
         }

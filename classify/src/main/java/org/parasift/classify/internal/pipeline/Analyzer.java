@@ -18,7 +18,7 @@ import org.parasift.text.Article;
 
 /**
  * Runs the {@link Passes} of a model on one input at a time. A returned table is valid until the next input is analyzed.
- * The last article or page is cached, so that explanations and the topic do not analyze it again. Owned by one thread.
+ * The last article or page is cached, so that later requests, such as one for reasons, do not analyze it again. Owned by one thread.
  */
 public final class Analyzer implements ArticleAnalyzer {
     private final CompiledModel model;
@@ -79,7 +79,7 @@ public final class Analyzer implements ArticleAnalyzer {
     public List<ScoredSegment> segments(UnitTable table) {
         Article article = Objects.requireNonNull(table.source());
         if (segmentAnalyzer.isEmpty() || table == pageTable) {
-            return SegmentAnalyzer.wholeLines(article, table);
+            return ScoredSegment.wholeLines(article, table);
         }
         if (segments == null) {
             segments = segmentAnalyzer.get().analyze(article, table);

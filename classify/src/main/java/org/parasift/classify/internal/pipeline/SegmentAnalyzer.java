@@ -62,16 +62,9 @@ final class SegmentAnalyzer {
             return settle(article, lines, betweenLiteralBreaks(literal, lines));
         }
         DividedArticle divided = divider.divide(article, line -> scope(lines, line));
-        return divided.isDivided() ? settle(article, lines, predicted(divided, lines)) : wholeLines(article, lines);
-    }
-
-    /** Returns one segment per line. */
-    static List<ScoredSegment> wholeLines(Article article, UnitTable lines) {
-        List<ScoredSegment> segments = new ArrayList<>(lines.lines());
-        for (Paragraph line : article.paragraphs()) {
-            segments.add(new ScoredSegment(line, lines.ofLine(line.index())));
-        }
-        return segments;
+        return divided.isDivided()
+                ? settle(article, lines, predicted(divided, lines))
+                : ScoredSegment.wholeLines(article, lines);
     }
 
     /** Frees the rows of the last restored article. */

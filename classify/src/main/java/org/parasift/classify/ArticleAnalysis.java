@@ -1,0 +1,86 @@
+package org.parasift.classify;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.parasift.classify.internal.pipeline.ScoredSegment;
+import org.parasift.classify.internal.score.TemplateScorer;
+import org.parasift.classify.internal.unit.Unit;
+import org.parasift.classify.internal.unit.UnitPrediction;
+import org.parasift.text.Paragraph;
+
+/**
+ * Everything that cleaning needs to know about an article, except the reasons for its predictions. Immutable, so it
+ * outlives the reusable table that it was read from.
+ *
+ * @param paragraphs the predictions for the paragraphs
+ * @param segments the predictions for the segments
+ * @param continuations the segments that continue the paragraph of the previous one after a misplaced line break
+ * @param topic empty if the model has no topic model
+ * @param language the code of the article's language
+ */
+record ArticleAnalysis(
+        Spans paragraphs, Spans segments, Set<Integer> continuations, Optional<Topic> topic, String language) {
+    ArticleAnalysis {
+        continuations = Set.copyOf(continuations);
+    }
+
+    /**
+     * The results for the paragraphs or the segments of an article.
+     *
+     * @param verdicts the predictions in text order
+     * @param templates the site templates that decide some of them, by index
+     */
+    record Spans(List<Verdict> verdicts, Map<Integer, Template> templates) {
+        Spans {
+            verdicts = List.copyOf(verdicts);
+            templates = Map.copyOf(templates);
+        }
+
+        /** Copies the results out of their units. */
+        static Spans of(List<ScoredSegment> spans) {
+            List<Verdict> verdicts = new ArrayList<>(spans.size());
+            Map<Integer, Template> templates = new HashMap<>();
+            for (ScoredSegment span : spans) {
+                if (span.row().prediction.scores().scorer() instanceof TemplateScorer scorer) {
+                    templates.put(verdicts.size(), scorer.template());
+                }
+                verdicts.add(verdict(span.row(), span.span()));
+            }
+            return new Spans(verdicts, templates);
+        }
+
+        Optional<Template> template(int index) {
+            return Optional.ofNullable(templates.get(index));
+        }
+    }
+
+    /** Copies the prediction of a unit, for a paragraph or segment in it. */
+    static Verdict verdict(Unit unit, Paragraph span) {
+        UnitPrediction prediction = unit.prediction;
+        return new Verdict(
+                span,
+                prediction.labels().get(prediction.label()),
+                prediction.probabilities()[prediction.label()],
+                unit.decision,
+                new Probabilities(prediction.labels(), prediction.probabilities()),
+                unit.basis);
+    }
+
+    /** Finds the segments that were joined with the previous one, other than as rows of a table. */
+    @SuppressWarnings("ReferenceEquality") // joined lines share their unit
+    static Set<Integer> continuations(List<ScoredSegment> segments) {
+        Set<Integer> continuations = new HashSet<>();
+        for (int i = 1; i < segments.size(); i++) {
+            Unit unit = segments.get(i).row();
+            if (unit == segments.get(i - 1).row() && !unit.isTable) {
+                continuations.add(i);
+            }
+        }
+        return continuations;
+    }
+}
