@@ -712,7 +712,6 @@
       <id>slow</id>
       <properties>
         <excludedGroups/>
-        <test.jit/>
         <sbom.phase>verify</sbom.phase>
       </properties>
     </profile>

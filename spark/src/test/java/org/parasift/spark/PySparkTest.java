@@ -50,7 +50,7 @@ class PySparkTest {
     @Test
     void theDocumentedProgramClassifiesAndCleans() throws Exception {
         assumeTrue(
-                System.getenv("CI") != null || run("-c", "import pyspark") == 0,
+                System.getenv("PYSPARK_PYTHON") != null || run("-c", "import pyspark") == 0,
                 "needs PySpark (set PYSPARK_PYTHON to a Python that has it)");
         String program = Pattern.compile("```python\n(.*?)```", Pattern.DOTALL)
                 .matcher(Files.readString(Local.PROJECT.resolve("docs/guides/spark.md")))
