@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.parasift.classify.ArticleCleaner;
+import org.parasift.classify.Basis;
+import org.parasift.classify.CleanedArticle;
+import org.parasift.classify.Verdict;
 
 /** What the pages name exists: the files they link to, and the classes, members, packages and files of the architecture page. */
 class DocsTest {
@@ -41,6 +45,18 @@ class DocsTest {
         assertThat(LINK.matcher(Files.readString(page)).results().map(link -> link.group(1)))
                 .as("files that %s links to", page)
                 .allMatch(link -> Files.exists(page.resolveSibling(link)));
+    }
+
+    @Test
+    void theExampleOfTheArchitecturePageIsCleanedAsDescribed() throws IOException {
+        String page = Files.readString(Run.PROJECT.resolve("docs/internals/architecture.md"));
+        String example = page.split("```(text)?\n", -1)[1];
+        CleanedArticle cleaned = ArticleCleaner.builtIn().clean(example);
+        assertThat(cleaned.verdicts().subList(1, 3)).extracting(Verdict::basis).containsOnly(Basis.JOINED_LINES);
+        assertThat(cleaned.segments()).hasSize(6);
+        assertThat(cleaned.removed())
+                .extracting(span -> span.text().strip())
+                .containsExactly("Subscribe to our newsletter now.", "Follow us on Twitter");
     }
 
     @Test
