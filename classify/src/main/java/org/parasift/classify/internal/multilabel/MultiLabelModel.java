@@ -98,10 +98,6 @@ public final class MultiLabelModel {
         return labels;
     }
 
-    public SparseWeights weights() {
-        return weights;
-    }
-
     public LabelRule rule() {
         return rule;
     }
