@@ -23,7 +23,7 @@ _COMMON_OPTIONS = (
     "-XX:+DisplayVMOutputToStderr",
 )
 # As in the launcher: less inlining halves the time spent in the JIT compiler, and training allocates large arrays.
-_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict")
+_CLASSIFYING_COMMANDS = ("classify", "clean", "explain", "predict", "templates")
 _CLASSIFYING_OPTIONS = ("-XX:FreqInlineSize=60", "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1000")
 _TRAINING_OPTIONS = (
     "-XX:MaxNewSize=64m",
@@ -31,6 +31,9 @@ _TRAINING_OPTIONS = (
     "-XX:PretenureSizeThreshold=1m",
     "-Xlog:gc+ergo=off:stderr",
 )
+_LARGE_PAGES_MODE = Path("/sys/kernel/mm/transparent_hugepage/enabled")
+# An option that selects a garbage collector, or a file that may contain one. Those ending in SystemGC only tune it.
+_COLLECTOR_CHOICE = re.compile(r"-XX:(\+Use\w+(?<!System)GC\b|\+AggressiveHeap|VMOptionsFile=|Flags=)|(^|\s)@")
 
 
 def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[str]:
@@ -44,6 +47,8 @@ def command(arguments: Sequence[str], properties: Sequence[str] = ()) -> list[st
         options.append("-XX:+UseSerialGC")
         if name == "train":
             options += _TRAINING_OPTIONS
+            if _large_pages_need_request():
+                options.append("-XX:+UseTransparentHugePages")
     return [_find_java(), *options, *user_options, "-jar", str(_JAR), *arguments]
 
 
@@ -101,4 +106,12 @@ def _find_java() -> str:
 
 def _selects_collector(user_options: Sequence[str]) -> bool:
     implicit = (os.getenv(name, "") for name in ("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"))
-    return re.search(r"-XX:\+Use\w+GC\b", " ".join([*user_options, *implicit])) is not None
+    return _COLLECTOR_CHOICE.search(" ".join([*user_options, *implicit])) is not None
+
+
+def _large_pages_need_request() -> bool:
+    """Tests whether Linux provides large pages only on request. They speed up random access to the weights."""
+    try:
+        return "[madvise]" in _LARGE_PAGES_MODE.read_text(encoding="ascii")
+    except OSError:
+        return False

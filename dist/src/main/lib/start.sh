@@ -1,4 +1,5 @@
 # Functions that start the program. The launchers of the checkout and of the distribution both source this file.
+# bin/parasift.cmd and the Python package repeat its JVM options; python/tests/test_launchers.py compares the three.
 #
 #   JAVA_HOME           the Java installation (default: the java on the PATH)
 #   JAVA_OPTS           JVM options, such as -Xmx8g or -XX:+UseG1GC
@@ -123,7 +124,9 @@ start() {
     compiler=
     case ${1:-} in
         # Less inlining halves the optimizing compiler's CPU time, which it takes from the classifying threads.
-        classify | clean | explain | templates) compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000' ;;
+        classify | clean | explain | predict | templates)
+            compiler='-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1000'
+            ;;
     esac
     ! is_short "$@" || compiler=-XX:TieredStopAtLevel=1
     heap=
