@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.parasift.features.FeatureFamily.CharGrams;
@@ -259,9 +260,11 @@ class FeatureExtractorTest {
         assertThatThrownBy(() -> KeyTable.of(new long[] {0}, 64, new int[] {1})).hasMessageContaining("64 bits");
     }
 
+    /** Linear code takes a second or two. Comparing all 125 billion pairs of lines would take many minutes. */
     @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void aPageOfManyEqualLinesIsNotQuadratic() {
-        Article article = ParagraphSplitter.split("a", "the same line again\n".repeat(5_000));
+        Article article = ParagraphSplitter.split("a", "the same line again\n".repeat(500_000));
         FeatureExtractor extractor = FeatureRecipe.articles().compile();
         Page page = new Page();
         FeatureVector vector = new FeatureVector();
