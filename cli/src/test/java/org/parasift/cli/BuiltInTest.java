@@ -73,6 +73,7 @@ class BuiltInTest {
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1).out())
                 .contains("topic: off-topic", "without the topic filter: on-topic");
         assertThat(Run.in(fresh, "", "explain", gossip, "-p", 1, "--any-subject")
+                        .succeeded()
                         .out())
                 .doesNotContain("other-subjects");
     }
@@ -122,8 +123,9 @@ class BuiltInTest {
         Console.Terminal terminal = new Console.Terminal(false, true);
         assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE).err()).contains("model     built-in (use -m");
         assertThat(Run.on(terminal, fresh, "", "classify", ARTICLE, "-m", "built-in")
+                        .succeeded()
                         .err())
                 .doesNotContain("model     ");
-        assertThat(Run.in(fresh, "", "classify", ARTICLE).err()).isEmpty();
+        assertThat(Run.in(fresh, "", "classify", ARTICLE).succeeded().err()).isEmpty();
     }
 }

@@ -30,7 +30,7 @@ class ClientRequestTest {
         String text = Samples.TALKS + "\n" + Samples.TEASER;
         String span = "{\"start\": " + (Samples.TALKS.length() + 1) + ", \"end\": " + text.length() + ", \"reason\": ";
         assertThat(answer(text, "{\"details\": true}")).contains("\"spans\": [" + span);
-        assertThat(answer(text, "{}")).doesNotContain("spans");
+        assertThat(answer(text, "{}")).contains("\"text\": ").doesNotContain("\"error\"", "spans");
     }
 
     @Test

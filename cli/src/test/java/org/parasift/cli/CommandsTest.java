@@ -304,7 +304,7 @@ class CommandsTest {
     @Test
     void outputIsTheSameInAnyLocale() {
         Locale usual = Locale.getDefault();
-        Run first = Run.linear(root, "", "classify", ARTICLE);
+        Run first = Run.linear(root, "", "classify", ARTICLE).succeeded();
         try {
             Locale.setDefault(Locale.forLanguageTag("ar-EG-u-nu-arab"));
             assertThat(Run.linear(root, "", "classify", ARTICLE).out()).isEqualTo(first.out());

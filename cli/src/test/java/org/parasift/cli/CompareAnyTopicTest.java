@@ -32,6 +32,7 @@ class CompareAnyTopicTest {
                         .out())
                 .isEqualTo(expected.out());
         assertThat(Run.in(root, data, "compare", "built-in", "built-in", "-", "--json=-")
+                        .succeeded()
                         .out())
                 .isNotEqualTo(expected.out());
     }

@@ -60,6 +60,7 @@ class HelpTest {
     @MethodSource("verbs")
     void subjectAppearsOnlyInTheOlderNamesOfOptions(String verb) {
         assertThat(Run.in(root, "", "help", verb)
+                        .succeeded()
                         .out()
                         .replace("--any-topic, --any-subject", "")
                         .replace("--topic-threshold, --subject-threshold", ""))

@@ -206,6 +206,7 @@ class InPlaceRecoveryTest {
         Files.writeString(log, Files.readString(log).replace("crc32c", checksums ? "crc32c" : "unknown"));
         Files.writeString(root.resolve("in/a1.txt"), STORY + PROMPT);
         assertThat(run("restore @/in/b/.. --out-dir @/in --removed @/log.jsonl").err())
+                .contains("m-blank.txt: no paragraph")
                 .doesNotContain("does not match");
         assertThat(articles()).isEqualTo(originals);
     }
@@ -232,7 +233,7 @@ class InPlaceRecoveryTest {
         String table = "id,text\n1,\"" + STORY.strip() + "\"\n2,\"" + RECIPE + "\"\n";
         Path file = Files.writeString(root.resolve("t.csv"), table);
         String command = "clean @/t.csv -o @/t.csv --skip-off-topic --rejects @/r.csv --removed @/log.jsonl" + option;
-        assertThat(run(command).err()).doesNotContain("kept the earlier");
+        assertThat(run(command).succeeded().err()).doesNotContain("kept the earlier");
         assertThat(file).content().doesNotContain(RECIPE);
 
         assertThat(run(command).err()).contains("r-2.csv", "log-2.jsonl");

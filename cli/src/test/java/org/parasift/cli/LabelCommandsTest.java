@@ -93,7 +93,7 @@ class LabelCommandsTest {
         assertThat(report).content().contains(warning);
         assertThat(Run.in(root, "", "compare", "built-in", "built-in", accepted).err())
                 .contains(warning);
-        assertThat(Run.in(root, "", "evaluate", own).err()).doesNotContain("suggestion");
+        assertThat(Run.in(root, "", "evaluate", own).succeeded().err()).doesNotContain("suggestion");
 
         Path both = root.resolve("both.csv");
         Run.in(root, "", "agree", accepted, accepted, "-o", both);

@@ -91,7 +91,7 @@ class LauncherTest {
                 .as("only the program speaks on standard output")
                 .isEqualTo("[" + root.toRealPath() + "/cli/target/parasift.jar][train][my data.csv]\n");
         assertThat(first.err()).contains("building").doesNotContain("maven talks");
-        assertThat(launch(Map.of(), "train").err()).isEmpty();
+        assertThat(launch(Map.of(), "train").succeeded().err()).isEmpty();
         assertThat(builds()).containsExactly("built -B -ntp -pl cli -am package -Dmaven.test.skip=true");
     }
 

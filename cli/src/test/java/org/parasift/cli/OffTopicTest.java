@@ -186,7 +186,8 @@ class OffTopicTest {
         String table = "id,title,text\n" + Samples.row("b", FOOTBALL);
         assertThat(clean(table, "--keep-articles-with", "CUP FINAL").out()).isEqualTo(FOOTBALL + "\n");
         assertThat(clean(table, "--keep-articles-with", "news").out()).isEqualTo(FOOTBALL + "\n");
-        assertThat(clean(table, "--keep-articles-with", "goal").out()).isEmpty();
+        assertThat(clean(table, "--keep-articles-with", "goal").succeeded().out())
+                .isEmpty();
         assertThat(clean(table, "--keep-articles-with", "!").code()).isEqualTo(ExitCode.WRONG_USAGE);
         assertThat(Run.in(root, table, "classify", "-", "--to", "labels", "--keep-articles-with", "coach")
                         .out())

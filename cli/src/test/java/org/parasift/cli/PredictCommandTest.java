@@ -231,9 +231,11 @@ class PredictCommandTest {
         assertThat(split.out()).isEqualTo("sport\nworld\nsport\n");
         assertThat(split.err()).contains("parasift predict", "--whole");
         assertThat(Run.in(root, table, "classify", "-", "--from", "csv", "-m", model, "--whole")
+                        .succeeded()
                         .err())
                 .doesNotContain("predict");
         assertThat(Run.in(root, table, "classify", "-", "--from", "csv", "-m", "built-in")
+                        .succeeded()
                         .err())
                 .doesNotContain("predict");
     }

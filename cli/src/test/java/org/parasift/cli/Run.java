@@ -164,6 +164,12 @@ record Run(int code, String out, String err) {
         return model;
     }
 
+    /** Asserts exit code 0 and returns this run. Without it, a failed run passes every check for absent output. */
+    Run succeeded() {
+        assertThat(code).as(err).isZero();
+        return this;
+    }
+
     /** The lines of the output. */
     String[] lines() {
         return out.split("\n", -1);

@@ -133,7 +133,8 @@ class TableOutputTest {
     @Test
     void aBlankParagraphRowIsNotReportedAsSkipped() throws IOException {
         Path in = Files.writeString(root.resolve("in.csv"), lines("article,paragraph,text/a,0,Talks/a,1,/"));
-        assertThat(clean(in, "out.csv").err()).doesNotContain("skipped");
+        assertThat(clean(in, "out.csv").succeeded().err()).doesNotContain("skipped");
+        assertThat(root.resolve("out.csv")).hasSameTextualContentAs(in);
     }
 
     @Test

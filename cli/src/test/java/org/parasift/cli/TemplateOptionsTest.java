@@ -150,7 +150,9 @@ class TemplateOptionsTest {
 
     @Test
     void theDropThresholdMovesDecisionsButNotTheTopicFilter() {
-        assertThat(Run.in(root, Samples.csv(), "clean", "-", "--from=csv").out())
+        assertThat(Run.in(root, Samples.csv(), "clean", "-", "--from=csv")
+                        .succeeded()
+                        .out())
                 .doesNotContain(Samples.TEASER);
         assertThat(Run.in(root, Samples.csv(), "clean", "-", "--from=csv", "--drop-threshold=1")
                         .out())

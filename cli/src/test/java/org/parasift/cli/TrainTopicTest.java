@@ -60,7 +60,8 @@ class TrainTopicTest {
         String sport = article(SPORT, 999);
         assertThat(Run.in(root, sport, "clean", "-", "-m", model).out().strip())
                 .isEqualTo(sport.replace(PROMPT, "").strip());
-        Run finance = Run.in(root, article(FINANCE, 999), "clean", "-", "-m", model);
+        Run finance =
+                Run.in(root, article(FINANCE, 999), "clean", "-", "-m", model).succeeded();
         assertThat(finance.out()).isBlank();
         assertThat(finance.err()).doesNotContain("geopolitics");
 

@@ -40,7 +40,9 @@ class UncheckedTopicsTest {
 
     @Test
     void nothingIsReportedWithoutTheFilter() {
-        assertThat(Run.in(root, INPUT, "clean", "-", "--any-topic").err()).doesNotContain("not checked");
+        Run run = Run.in(root, INPUT, "clean", "-", "--any-topic").succeeded();
+        assertThat(run.out()).contains(Samples.TALKS, GREEK);
+        assertThat(run.err()).doesNotContain("not checked");
     }
 
     private static String line(String text) {
