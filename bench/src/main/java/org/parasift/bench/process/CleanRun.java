@@ -16,7 +16,8 @@ import org.parasift.bench.report.RunInfo;
 import org.parasift.train.io.Decompression;
 
 /**
- * Times {@code parasift clean} in two checkouts, on a corpus and on its first article.
+ * Times {@code parasift clean} in two checkouts, on a corpus and on its first article. Adds the start-up times of a
+ * {@link StartRun}.
  *
  * @param current the checkout of this version
  * @param other the checkout to compare with
@@ -56,6 +57,9 @@ public record CleanRun(Path current, Path other, String otherLabel) {
             all.addAll(timer.measure(workload("Corpus", CORPUS, corpus), withLauncher(corpus), rounds));
             all.addAll(timer.measure(workload("Article", ARTICLE, article), withLauncher(article), starts));
             all.addAll(timer.measure(workload("PlainJvm", PLAIN, article), withoutLauncher(article), starts));
+            StartRun startUp =
+                    new StartRun(current, List.of(other.resolve("parasift").toString()));
+            all.addAll(startUp.measure(timer, folder, starts, launcher -> otherLabel));
             return new Report(info, all, timer.raw());
         } finally {
             Programs.delete(folder);

@@ -13,14 +13,15 @@ import java.util.stream.Stream;
  * The resources used by one run of a program.
  *
  * @param seconds the wall-clock time
- * @param cpuSeconds the CPU time of all threads, where available
+ * @param cpuSeconds the CPU time of all threads, where available; on Linux, it includes the program's child processes
  * @param peakBytes the peak resident memory (VmHWM), or 0 if unavailable
  */
 public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
     private static final long POLL_MILLIS = 5;
+    private static final double CLOCK_TICKS_PER_SECOND = 100;
 
     /**
-     * Runs a program to completion.
+     * Runs a program to completion. The CPU time is only right if no other child of this JVM ends meanwhile.
      *
      * @param out the file that receives its standard output
      * @throws IOException if it cannot start or fails; the message includes the end of its error output
@@ -29,6 +30,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
         Path complaints = Files.createTempFile("parasift-bench", ".err");
         Process process = null;
         try {
+            double cpuBefore = childrenCpuSeconds();
             long began = System.nanoTime();
             process = new ProcessBuilder(command)
                     .redirectOutput(out.toFile())
@@ -36,7 +38,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
                     .start();
             long peak = 0;
             Duration cpu = Duration.ZERO;
-            // The last sample may be one polling interval old, so the CPU time is approximate.
+            // The last sample may be one polling interval old, so it is used only if there is no exact CPU time.
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 peak = Math.max(peak, peakBytes(process.pid()));
                 cpu = process.info().totalCpuDuration().orElse(cpu);
@@ -46,7 +48,7 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
                 throw new IOException(String.join(" ", command) + " exited with code " + process.exitValue() + ": "
                         + lastLines(complaints));
             }
-            return new ProcessRun(seconds, cpu.toNanos() / 1e9, peak);
+            return new ProcessRun(seconds, Math.max(childrenCpuSeconds() - cpuBefore, cpu.toNanos() / 1e9), peak);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -56,6 +58,18 @@ public record ProcessRun(double seconds, double cpuSeconds, long peakBytes) {
             }
             Files.deleteIfExists(complaints);
         }
+    }
+
+    /** Returns the CPU time of all child processes that have ended, or 0 if this is not Linux. */
+    private static double childrenCpuSeconds() throws IOException {
+        Path stat = Path.of("/proc/self/stat");
+        if (!Files.exists(stat)) {
+            return 0;
+        }
+        String[] afterName = Files.readString(stat).replaceFirst(".*\\) ", "").split(" ", -1);
+        long user = Long.parseLong(afterName[13]);
+        long system = Long.parseLong(afterName[14]);
+        return (user + system) / CLOCK_TICKS_PER_SECOND;
     }
 
     private static long peakBytes(long pid) {

@@ -18,12 +18,24 @@ import org.parasift.bench.report.Measurement;
 
 /** Times whole programs in interleaved rounds, so that changes in machine speed affect all of them alike. */
 final class ProcessTimer {
+    /** The name of the column with the median CPU time. */
+    static final String CPU_SECONDS = "CPU s";
+
     private final Path printed;
     private final Consumer<String> progress;
     private final ArrayNode raw = JsonNodeFactory.instance.arrayNode();
 
-    /** The input that all tasks of one table process. The last word of {@code group} names it in the raw results. */
-    record Workload(String group, String question, long bytes, String items, long count) {}
+    /**
+     * The work that all tasks of one table do. The last word of {@code group} names it in the raw results.
+     *
+     * @param unit the unit of speed
+     * @param amount the size of the work in that unit, such as megabytes for {@code MB/s}
+     */
+    record Workload(String group, String question, String unit, double amount, String items, long count) {
+        Workload(String group, String question, long bytes, String items, long count) {
+            this(group, question, "MB/s", bytes / 1e6, items, count);
+        }
+    }
 
     /** Computes further columns of the report after a run, given the file with its standard output. */
     interface Columns {
@@ -85,19 +97,18 @@ final class ProcessTimer {
         String range = timing.runs.size() == 1 ? "%.2f" : "%.2f (%.2f–%.2f)";
         Map<String, String> columns = timing.columns;
         columns.put("seconds", String.format(Locale.ROOT, range, median, seconds.getMin(), seconds.getMax()));
-        columns.put("CPU s", String.format(Locale.ROOT, "%.2f", timing.median(ProcessRun::cpuSeconds)));
+        columns.put(CPU_SECONDS, String.format(Locale.ROOT, "%.2f", timing.median(ProcessRun::cpuSeconds)));
         columns.put("peak MB", megabytes((long) timing.median(ProcessRun::peakBytes)));
-        double megabytes = workload.bytes / 1e6;
         return new Measurement(
                 workload.group,
                 workload.question,
                 timing.task.name,
                 timing.task.label,
                 timing.task.ours,
-                "MB/s",
-                megabytes / median,
-                megabytes / seconds.getMax(),
-                megabytes / seconds.getMin(),
+                workload.unit,
+                workload.amount / median,
+                workload.amount / seconds.getMax(),
+                workload.amount / seconds.getMin(),
                 workload.items,
                 workload.count / median,
                 -1,

@@ -21,11 +21,15 @@ public final class Programs {
 
     /** Returns the command that runs a jar on the current JVM. */
     public static List<String> ofJar(Path jar, String... arguments) {
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return Stream.concat(
-                        Stream.of(java, GarbageCollector.inheritedOr("-XX:+UseSerialGC"), "-jar", jar.toString()),
+                        Stream.of(java(), GarbageCollector.inheritedOr("-XX:+UseSerialGC"), "-jar", jar.toString()),
                         Stream.of(arguments))
                 .toList();
+    }
+
+    /** Returns the path of the current JVM's {@code java} command. */
+    static String java() {
+        return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
     /** Deletes a folder recursively. */

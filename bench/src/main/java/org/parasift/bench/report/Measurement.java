@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * @param name a stable identifier within the group
  * @param label the display name
  * @param ours whether it measures Parasift
- * @param unit {@code MB/s} (UTF-8) or {@code ops/s}
+ * @param unit {@code MB/s} (UTF-8), {@code ops/s} or {@code starts/s}
  * @param value the mean (JMH) or median (whole processes)
  * @param low the lower bound of the 99.9% confidence interval (JMH), or the slowest run
  * @param high the upper bound, or the fastest run
